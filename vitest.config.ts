@@ -1,4 +1,6 @@
-/** Tests run from source, one project per package; reports/vitest.json holds the run's own counts. */
+/**
+ * Tests run from source, one project per package; reports/vitest.json holds the run's own counts.
+ */
 
 import { availableParallelism } from "node:os";
 import { type TestProjectInlineConfiguration, defineConfig } from "vitest/config";
@@ -10,7 +12,10 @@ type ProjectOptions = NonNullable<TestProjectInlineConfiguration["test"]>;
 
 const isSoak = process.env["SOAK"] === "true";
 
-/** The seed of all random tests. It is fixed, except in `npm run soak`, which tries a new one each time. */
+/**
+ * The seed of all random tests. It is fixed, except in `npm run soak`, which tries a new one each
+ * time.
+ */
 const seed = process.env["SEED"] ?? (isSoak ? `${Math.floor(Math.random() * 2 ** 31)}` : "1");
 
 const setupFiles = [`${import.meta.dirname}/tools/tests/seed-properties.ts`];
@@ -32,13 +37,19 @@ const env = {
 /** For projects that use etcd without testing its durability: skips its fsyncs. */
 const unsynced = { ...env, ETCD_UNSAFE_NO_FSYNC: "true" };
 
-/** Lets Node load the packages' sources directly. In vite's module runner, every use of an import calls a getter. */
+/**
+ * Lets Node load the packages' sources directly. In vite's module runner, every use of an import
+ * calls a getter.
+ */
 const native = { deps: { external: [/\/packages\/[^/]+\/src\/(?!vitest\/)/] } };
 
 /** For projects with `vi.mock`, which reaches only what vite loads. */
 const mockable = { server: {} };
 
-/** For tests of whole programs, which report no progress. Only a program that hangs reaches this limit. */
+/**
+ * For tests of whole programs, which report no progress. Only a program that hangs reaches this
+ * limit.
+ */
 const hangsMs = 600_000;
 
 const onSystemd: ProjectOptions = {
@@ -49,7 +60,8 @@ const onSystemd: ProjectOptions = {
 };
 
 const projects: readonly TestProjectInlineConfiguration[] = [
-  // Loading the SDK takes longer than most test files, so they share processes. Tests must undo global changes.
+  // Loading the SDK takes longer than most test files, so they share processes. Tests must undo
+  // global changes.
   project("packages/sdk", { ...mockable, setupFiles, isolate: false }),
   // These run whole suites. In a shared process, the suite's code is compiled only once.
   project("packages/conformance", { testTimeout: hangsMs, isolate: false }),
@@ -60,7 +72,8 @@ const projects: readonly TestProjectInlineConfiguration[] = [
   }),
   // These tests use real servers, and none of them measures response times.
   ...sharingProcesses("packages/backend-raft", {
-    // One starts a cluster that lives as long as its process; the other expects a once-per-process warning.
+    // One starts a cluster that lives as long as its process; the other expects a once-per-process
+    // warning.
     isolated: ["conformance", "other-etcds"],
     testTimeout: 240_000,
     hookTimeout: 240_000,
@@ -124,7 +137,10 @@ export default defineConfig({
   },
 });
 
-/** Lets a project's files share processes, except those in `isolated`. Loading the packages takes longer than most files. */
+/**
+ * Lets a project's files share processes, except those in `isolated`. Loading the packages takes
+ * longer than most files.
+ */
 function sharingProcesses(
   root: string,
   {
@@ -157,7 +173,8 @@ function onCurrentSystemd(root: string, options: ProjectOptions): TestProjectInl
 }
 
 function project(root: string, options: ProjectOptions = {}): TestProjectInlineConfiguration {
-  // The source condition, and those that Node has: vite's "module" leads to files for bundlers only.
+  // The source condition, and those that Node has: vite's "module" leads to files for bundlers
+  // only.
   const conditions = ["@engenho/source", "node", "development|production"];
   return {
     root,
@@ -166,7 +183,8 @@ function project(root: string, options: ProjectOptions = {}): TestProjectInlineC
     test: {
       name: root,
       include: ["**/*.test.ts"],
-      // No test measures its own duration. Thousands of fsyncs can take half a minute on a busy disk.
+      // No test measures its own duration. Thousands of fsyncs can take half a minute on a busy
+      // disk.
       testTimeout: 120_000,
       // Hooks do the same kind of work as their tests.
       hookTimeout: options.testTimeout ?? 120_000,

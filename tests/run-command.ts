@@ -10,12 +10,15 @@ export interface CommandResult {
 }
 
 /**
- * Only for programs that hang. It is below the tests' own timeout, so that the output is shown. A limit near the usual
- * duration of a compile or an install would fail on a busy machine.
+ * Only for programs that hang. It is below the tests' own timeout, so that the output is shown. A
+ * limit near the usual duration of a compile or an install would fail on a busy machine.
  */
 const TIMEOUT_MS = 540_000;
 
-/** Does not use a shell. Rejects if the program cannot be started, and kills it after `timeout` milliseconds. */
+/**
+ * Does not use a shell. Rejects if the program cannot be started, and kills it after `timeout`
+ * milliseconds.
+ */
 export function runCommand(
   file: string,
   args: readonly string[],

@@ -1,4 +1,7 @@
-/** Writes the tarball of every published package to packs/, with the settings that pnpm needs to install them. */
+/**
+ * Writes the tarball of every published package to packs/, with the settings that pnpm needs to
+ * install them.
+ */
 
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

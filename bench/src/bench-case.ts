@@ -1,5 +1,6 @@
 /**
- * The types of a benchmark suite. Each case compares a subject with a floor (its baseline) and with peers.
+ * The types of a benchmark suite. Each case compares a subject with a floor (its baseline) and with
+ * peers.
  */
 
 /** `full` for published figures, `small` for a quick estimate, `tiny` for a smoke test. */
@@ -9,8 +10,8 @@ export type Size = "full" | "small" | "tiny";
 export interface BenchCase {
   readonly name: string;
   /**
-   * What one run measures: operations per second, elapsed seconds, or the bytes retained in a separate
-   * process.
+   * What one run measures: operations per second, elapsed seconds, or the bytes retained in a
+   * separate process.
    */
   readonly measures: "rate" | "seconds" | "memory";
   /** The unit of a rate, such as `applies/s`. */
@@ -23,7 +24,8 @@ export interface BenchCase {
   readonly isWarm?: boolean;
   readonly subject: Contestant;
   /**
-   * The baseline: the minimum work that the subject must do, or its reference. The target is relative to it.
+   * The baseline: the minimum work that the subject must do, or its reference. The target is
+   * relative to it.
    */
   readonly floor?: Contestant;
   /** Other implementations of similar work. Each has a note on how it differs. */

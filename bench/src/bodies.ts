@@ -12,7 +12,8 @@ export interface Body {
 let next = 0;
 
 /**
- * Returns new bodies. Each takes about a microsecond, because some cases create them while being measured.
+ * Returns new bodies. Each takes about a microsecond, because some cases create them while being
+ * measured.
  *
  * @param namespace Their namespace. On the directory backend, a new namespace is a new directory.
  */

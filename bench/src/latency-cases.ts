@@ -1,4 +1,7 @@
-/** Measures the time from the start of a write to its watch event, on two watches of the same writes. */
+/**
+ * Measures the time from the start of a write to its watch event, on two watches of the same
+ * writes.
+ */
 
 import type { BenchCase, Contestant, Trial } from "./bench-case.ts";
 
@@ -42,7 +45,10 @@ function percentile(values: readonly number[], part: number): number {
   return sorted[Math.ceil(part * sorted.length) - 1] ?? Number.NaN;
 }
 
-/** Two contestants that share a measurement. The first one to run in a round does the writes for both. */
+/**
+ * Two contestants that share a measurement. The first one to run in a round does the writes for
+ * both.
+ */
 function contestants(
   { names, open: openWatched }: LatencyPlan,
   part: number,

@@ -1,4 +1,6 @@
-/** The command: `npm run bench [-- <suite>…] [-- --small | --tiny] [-- --only <text>] [-- --write]`. */
+/**
+ * The command: `npm run bench [-- <suite>…] [-- --small | --tiny] [-- --only <text>] [-- --write]`.
+ */
 
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { parseArgs } from "node:util";

@@ -28,9 +28,9 @@ async function measure(trial: Trial): Promise<MemorySample> {
 }
 
 /**
- * Memory usage after garbage collection. It waits because buffers are freed later, on another thread. The
- * final last-resort collection also releases V8's young generation, which can be 130 MB regardless of what is
- * retained.
+ * Memory usage after garbage collection. It waits because buffers are freed later, on another
+ * thread. The final last-resort collection also releases V8's young generation, which can be 130 MB
+ * regardless of what is retained.
  */
 async function settledMemory(): Promise<NodeJS.MemoryUsage> {
   if (globalThis.gc === undefined) throw new Error("start it with --expose-gc");

@@ -1,5 +1,6 @@
 /**
- * Runs one case. The subject, floor and peers take turns, so that noise on the machine affects them equally.
+ * Runs one case. The subject, floor and peers take turns, so that noise on the machine affects them
+ * equally.
  */
 
 import type { BenchCase, Contestant, Size, Trial } from "./bench-case.ts";
@@ -28,8 +29,8 @@ interface Entrant {
 }
 
 /**
- * Opens and warms up all contestants, then runs each once in every round, in rotating order. Rejects with any
- * error that a contestant throws.
+ * Opens and warms up all contestants, then runs each once in every round, in rotating order.
+ * Rejects with any error that a contestant throws.
  */
 export async function runCase(
   suite: string,
@@ -114,8 +115,8 @@ async function takeTurns(
 }
 
 /**
- * Times one run in seconds. It first collects the previous contestant's young garbage. A full collection
- * would also discard optimised code, which makes YAML parsing three times slower.
+ * Times one run in seconds. It first collects the previous contestant's young garbage. A full
+ * collection would also discard optimised code, which makes YAML parsing three times slower.
  */
 async function timed(trial: Trial, round: number): Promise<number> {
   await trial.before?.(round);
@@ -143,7 +144,10 @@ function rowsOf(entrants: readonly Entrant[]): readonly Row[] {
   });
 }
 
-/** Computes the ratio round by round, not from the medians, because noise in one round affects both sides. */
+/**
+ * Computes the ratio round by round, not from the medians, because noise in one round affects both
+ * sides.
+ */
 function ratiosOf(subject: readonly Sample[], other: readonly Sample[]): Spread {
   return spreadOf(subject.map(({ figure }, i) => figure / (other[i]?.figure ?? Number.NaN)));
 }

@@ -55,7 +55,10 @@ export function barsLine(suites: readonly SuiteResult[]): string {
   return `${met} of ${targeted.length} targets met`;
 }
 
-/** The rows of a case. Its name is on the first row, and its target on the row that the target refers to. */
+/**
+ * The rows of a case. Its name is on the first row, and its target on the row that the target
+ * refers to.
+ */
 function rowsOfCase(result: CaseResult): readonly string[][] {
   const targeted = result.rows.find(({ role }) => role === "floor") ?? result.rows[0];
   return result.rows.flatMap((row, index) => [

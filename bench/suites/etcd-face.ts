@@ -1,4 +1,6 @@
-/** The etcd face on a journaled directory, beside real etcd on the same disk. Both sync each write. */
+/**
+ * The etcd face on a journaled directory, beside real etcd on the same disk. Both sync each write.
+ */
 
 import type { BenchCase } from "../src/bench-case.ts";
 import { createCases } from "./etcd-face/creates.ts";

@@ -1,4 +1,6 @@
-/** The Kubernetes API in memory and on etcd, beside a real kube-apiserver and a bare HTTP server. */
+/**
+ * The Kubernetes API in memory and on etcd, beside a real kube-apiserver and a bare HTTP server.
+ */
 
 import type { BenchCase } from "../src/bench-case.ts";
 import { applyCases } from "./face/applies.ts";

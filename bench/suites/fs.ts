@@ -1,6 +1,6 @@
 /**
- * The directory backend: durable writes against a C loop and other databases, and reads against the memory
- * backend.
+ * The directory backend: durable writes against a C loop and other databases, and reads against the
+ * memory backend.
  */
 
 import type { BenchCase } from "../src/bench-case.ts";

@@ -1,4 +1,6 @@
-/** The Kubernetes backend on a local kube-apiserver, compared with the same requests sent directly. */
+/**
+ * The Kubernetes backend on a local kube-apiserver, compared with the same requests sent directly.
+ */
 
 import type { BenchCase } from "../src/bench-case.ts";
 import { readCases } from "./kube/reads.ts";

@@ -1,4 +1,7 @@
-/** The Nomad backend on a real server, compared with the two requests that `nomad job run` would need. */
+/**
+ * The Nomad backend on a real server, compared with the two requests that `nomad job run` would
+ * need.
+ */
 
 import { randomUUID } from "node:crypto";
 import { once } from "node:events";
@@ -15,7 +18,9 @@ const server = await serverForTests(nomad);
 let started: Promise<Nomad> | undefined;
 const cluster = (): Promise<Nomad> => (started ??= startNomad({ server }));
 
-/** Job files with names that have not been used before. The server has no client, so nothing runs. */
+/**
+ * Job files with names that have not been used before. The server has no client, so nothing runs.
+ */
 function newJobFiles(count: number): readonly string[] {
   return Array.from(
     { length: count },
@@ -32,7 +37,10 @@ function newJobFiles(count: number): readonly string[] {
   );
 }
 
-/** Each contestant writes to its own namespace, so that an open store does not process the other contestants' events. */
+/**
+ * Each contestant writes to its own namespace, so that an open store does not process the other
+ * contestants' events.
+ */
 async function newNamespace(): Promise<string> {
   const Name = randomUUID();
   await (await cluster()).request("POST", "namespace", { Name });

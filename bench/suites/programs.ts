@@ -13,7 +13,10 @@ import { freshManifests } from "../src/fixtures.ts";
 
 const driver = join(import.meta.dirname, "../../packages/conformance/templates/python/driver.py");
 
-/** Only one of the two examples calls fsync. In memory that costs nothing, so the ratio shows the protocol's cost. */
+/**
+ * Only one of the two examples calls fsync. In memory that costs nothing, so the ratio shows the
+ * protocol's cost.
+ */
 const parent = existsSync("/dev/shm") ? "/dev/shm" : tmpdir();
 
 function applying(

@@ -1,4 +1,6 @@
-/** The etcd backend on three local members, compared with plain `@grpc/grpc-js` on the same cluster. */
+/**
+ * The etcd backend on three local members, compared with plain `@grpc/grpc-js` on the same cluster.
+ */
 
 import type { BenchCase } from "../src/bench-case.ts";
 import { hasEtcd } from "./raft/cluster.ts";

@@ -1,6 +1,6 @@
 /**
- * The systemd backend on a systemd in namespaces, compared with writing unit files and calling systemd
- * directly.
+ * The systemd backend on a systemd in namespaces, compared with writing unit files and calling
+ * systemd directly.
  */
 
 import { randomUUID } from "node:crypto";

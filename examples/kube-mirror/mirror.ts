@@ -1,4 +1,7 @@
-/** Copies a directory of YAML manifests into a store in the current cluster, or that store into a new directory. */
+/**
+ * Copies a directory of YAML manifests into a store in the current cluster, or that store into a
+ * new directory.
+ */
 
 import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";

@@ -5,8 +5,8 @@ import { once } from "node:events";
 import { createServer } from "node:net";
 
 /**
- * Returns distinct ports that were just free, as was the port below each. They are below the ephemeral range,
- * so that no outgoing connection takes the port of a node that is down.
+ * Returns distinct ports that were just free, as was the port below each. They are below the
+ * ephemeral range, so that no outgoing connection takes the port of a node that is down.
  */
 export async function freePorts(count: number): Promise<readonly number[]> {
   const ports = new Set<number>();

@@ -1,6 +1,6 @@
 /**
- * One node: `node.ts <options as JSON>`. It runs an etcd member, applies what its parent requests, reports
- * what its watch sees, and exits with its parent.
+ * One node: `node.ts <options as JSON>`. It runs an etcd member, applies what its parent requests,
+ * reports what its watch sees, and exits with its parent.
  */
 
 import { createRaftBackend, type RaftMemberOptions } from "@engenho/backend-raft";
@@ -24,8 +24,8 @@ for await (const event of await store.watch("ConfigMap", undefined, "json")) {
 }
 
 /**
- * Retries while the cluster has no leader. That is safe, because applying the same manifest twice changes
- * nothing.
+ * Retries while the cluster has no leader. That is safe, because applying the same manifest twice
+ * changes nothing.
  */
 async function apply(text: string): Promise<void> {
   const metadata = { name: "greeting" };

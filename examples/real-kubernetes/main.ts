@@ -1,4 +1,7 @@
-/** `main.ts ADDRESS [COMMAND...]`: runs a Kubernetes control plane on a store, until Ctrl-C or until the command ends. */
+/**
+ * `main.ts ADDRESS [COMMAND...]`: runs a Kubernetes control plane on a store, until Ctrl-C or until
+ * the command ends.
+ */
 
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";

@@ -27,7 +27,9 @@ import { readRegularFile } from "./src/read-regular-file.ts";
 import { directOperations } from "./test/direct-operations.ts";
 import { RecordedDisk } from "./test/recorded-disk.ts";
 
-/** The recorded disk of each store opened here, by directory. It tracks which changes were fsynced. */
+/**
+ * The recorded disk of each store opened here, by directory. It tracks which changes were fsynced.
+ */
 const disks = new Map<string, RecordedDisk>();
 
 /** Directories that hold crash images. There are too many to start worker threads for each. */
@@ -65,7 +67,8 @@ function fsSubject(name: string, options: Options): Subject {
       // Once a recording has missed a change, discard it, even if the files match it again later.
       if (disks.get(context.directory)?.isWhole() === false) disks.delete(context.directory);
       const disk = disks.get(context.directory);
-      // A child process in a kill test has no recording, so it opens the store through the public API.
+      // A child process in a kill test has no recording, so it opens the store through the public
+      // API.
       return disk !== undefined
         ? await openObserved(context, options, disk.operations)
         : await createFsBackend({ root: rootOf(context), ...options });
@@ -138,7 +141,8 @@ async function fileOf(context: StoreContext, ref: ResourceRef): Promise<string> 
 }
 
 /**
- * Like `createFsBackend`, but without worker threads, so that operations can be recorded and made to fail.
+ * Like `createFsBackend`, but without worker threads, so that operations can be recorded and made
+ * to fail.
  */
 function openObserved(
   context: StoreContext,
@@ -192,8 +196,8 @@ function withSteps(operations: FileOperations, { step }: StoreContext): FileOper
 }
 
 /**
- * Honours file modes even when the tests run as root, which could otherwise read everything. It uses blocking
- * calls because thread pool round trips took a fifth of a run.
+ * Honours file modes even when the tests run as root, which could otherwise read everything. It
+ * uses blocking calls because thread pool round trips took a fifth of a run.
  */
 const readAsUnprivileged: typeof readRegularFile = async (path, limit) => {
   const stats = lstatSync(path, { bigint: true });

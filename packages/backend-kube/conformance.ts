@@ -16,7 +16,8 @@ import { defineKinds, groupOfTests } from "./test/kinds.ts";
 /** Passes the endpoint, token and CA of the running server to child processes. */
 const variable = "ENGENHO_KUBE_SERVER";
 
-// Started before any requirement runs, so that it is not reported as a leak. It ends with this process.
+// Started before any requirement runs, so that it is not reported as a leak. It ends with this
+// process.
 const server = JSON.parse((process.env[variable] ??= await startServer())) as RequestTarget;
 
 /** One built-in, one namespaced custom and one cluster-scoped custom kind. */
@@ -78,7 +79,10 @@ function storeOf({ directory }: StoreContext): string {
   return `s${createHash("sha256").update(directory).digest("hex").slice(0, 12)}`;
 }
 
-/** Makes the crash image: a client's crash leaves what the server has, so this copies one store's objects to another. */
+/**
+ * Makes the crash image: a client's crash leaves what the server has, so this copies one store's
+ * objects to another.
+ */
 async function copyObjects(request: SendRequest, from: string, to: string): Promise<void> {
   for (const [kind, root] of Object.entries(kinds)) {
     const plural = `${kind.split(".")[0]?.toLowerCase()}s`;

@@ -1,4 +1,7 @@
-/** The conformance subject. It runs on a real Nomad: the one at `ENGENHO_NOMAD_SERVER`, or one that the testbed starts. */
+/**
+ * The conformance subject. It runs on a real Nomad: the one at `ENGENHO_NOMAD_SERVER`, or one that
+ * the testbed starts.
+ */
 
 import { defineSubject, samplesFrom, type StoreContext } from "@engenho/conformance";
 import { startNomad } from "@engenho/testbed";
@@ -11,8 +14,9 @@ import {
 } from "./src/testing/scratch-store.ts";
 import { readTestJob, writeTestJob } from "./src/testing/test-jobs.ts";
 
-// NOMAD_ADDR is ignored: `npm test` must not write to the cluster that a developer's shell points at. Child processes that
-// import this module inherit the variable, and so use the same server. The server stops when this process exits.
+// NOMAD_ADDR is ignored: `npm test` must not write to the cluster that a developer's shell points
+// at. Child processes that import this module inherit the variable, and so use the same server. The
+// server stops when this process exits.
 const address = (process.env["ENGENHO_NOMAD_SERVER"] ??= (await startNomad()).address);
 
 const scratchOf = ({ directory }: StoreContext): ScratchStore => ({

@@ -1,6 +1,7 @@
 /**
- * The conformance subject for the etcd backend, on a real three-member cluster. etcd compacts all stores at once, which
- * would reset the watches of concurrent checks, so the subject with `compact` is in test/disconnect.test.ts.
+ * The conformance subject for the etcd backend, on a real three-member cluster. etcd compacts all
+ * stores at once, which would reset the watches of concurrent checks, so the subject with `compact`
+ * is in test/disconnect.test.ts.
  */
 
 import {
@@ -25,8 +26,8 @@ const variable = "ENGENHO_RAFT_ENDPOINTS";
 /** A generous timeout: the suite tests correctness, and the machine may be busy. */
 const timeoutMs = 30_000;
 
-// Start the cluster before any requirement runs, so that it is not reported as a leak. It exits with this
-// process.
+// Start the cluster before any requirement runs, so that it is not reported as a leak. It exits
+// with this process.
 const endpoints = (process.env[variable] ??= await startCluster()).split(",");
 
 const firstMember = new URL(endpoints[0] ?? "");
@@ -64,8 +65,8 @@ function open(context: StoreContext): Promise<StoreBackend> {
 }
 
 /**
- * A client crash loses nothing that the cluster has, so the crash image is a copy of the prefix at one
- * revision.
+ * A client crash loses nothing that the cluster has, so the crash image is a copy of the prefix at
+ * one revision.
  */
 function copyInstant(from: string, to: string): Promise<void> {
   return withClient(async (client) => {

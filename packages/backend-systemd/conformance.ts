@@ -23,10 +23,13 @@ import {
 /** Passes the root directory of the running systemd to child processes. */
 const variable = "ENGENHO_SYSTEMD_ROOT";
 
-// Boot before any requirement runs, so that the machine is not reported as its leak. It stops with this process.
+// Boot before any requirement runs, so that the machine is not reported as its leak. It stops with
+// this process.
 const root = (process.env[variable] ??= (await startSystemd()).root);
 
-/** Records are kept in the machine's tmpfs, for speed. test/power-loss.test.ts covers real disks. */
+/**
+ * Records are kept in the machine's tmpfs, for speed. test/power-loss.test.ts covers real disks.
+ */
 const stores = join(root, "run/stores");
 mkdirSync(stores, { recursive: true });
 
@@ -43,7 +46,10 @@ const contents: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
   Target: { Install: { WantedBy: "multi-user.target" } },
 };
 
-/** The suite's Pods wait for an object that is never stored, so that the suite does not start thousands of containers. */
+/**
+ * The suite's Pods wait for an object that is never stored, so that the suite does not start
+ * thousands of containers.
+ */
 const waiting = {
   containers: [{ name: "a", image: "a" }],
   volumes: [{ name: "a", configMap: { name: "never" } }],
@@ -133,7 +139,9 @@ async function openWith(create: Create, context: StoreContext): Promise<StoreBac
   return await create({ root, directory: directoryOf(context), unitPrefix });
 }
 
-/** Removes the files of finished stores, because systemd scans all unit files whenever it loads one. */
+/**
+ * Removes the files of finished stores, because systemd scans all unit files whenever it loads one.
+ */
 function forgetStores(): void {
   const over = new Set([...places].filter(([, place]) => !existsSync(place)).map(([id]) => id));
   if (over.size === 0) return;

@@ -14,7 +14,8 @@ import {
 import { etcd, findServer, startEtcd } from "@engenho/testbed";
 import { mix } from "./src/index.ts";
 
-// Started before any requirement runs, so the leak detector does not blame one for it. It exits with this process.
+// Started before any requirement runs, so the leak detector does not blame one for it. It exits
+// with this process.
 const { endpoints } = await startEtcd({ server: await findServer(etcd), size: 1 });
 
 /** The parts of an open mix, and the extra etcd handles used for external writes. */

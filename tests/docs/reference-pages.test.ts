@@ -1,4 +1,6 @@
-/** The API reference has every page, and its build fails on undocumented exports and broken links. */
+/**
+ * The API reference has every page, and its build fails on undocumented exports and broken links.
+ */
 
 import { globSync } from "node:fs";
 import { appendFile, mkdtemp, readFile, rm } from "node:fs/promises";
@@ -11,7 +13,8 @@ import { type CommandResult, runCommand } from "../run-command.ts";
 let copy: string;
 let made: CommandResult;
 
-// The build is slow, so one run serves both tests: it writes the pages even when it reports problems.
+// The build is slow, so one run serves both tests: it writes the pages even when it reports
+// problems.
 beforeAll(async () => {
   copy = await mkdtemp(join(tmpdir(), "engenho-docs-"));
   await copyRepository(join(import.meta.dirname, "../.."), copy);

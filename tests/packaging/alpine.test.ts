@@ -12,7 +12,9 @@ import { installTarballs } from "./install-tarballs.ts";
 const place = mkdtempSync(join(tmpdir(), "engenho-alpine-"));
 const project = join(place, "project");
 
-/** That Node needs musl 1.2.4, and Debian 12 has 1.2.3. The system's package lists stay as they are. */
+/**
+ * That Node needs musl 1.2.4, and Debian 12 has 1.2.3. The system's package lists stay as they are.
+ */
 const downloadMusl = `
   mkdir -p apt/partial
   keyring=/usr/share/keyrings/debian-archive-keyring.gpg

@@ -1,4 +1,6 @@
-/** README's first commands in a fresh clone, on the oldest Node, which readme.test.ts does not use. */
+/**
+ * README's first commands in a fresh clone, on the oldest Node, which readme.test.ts does not use.
+ */
 
 import { existsSync } from "node:fs";
 import { mkdtemp, readFile, rm } from "node:fs/promises";

@@ -4,8 +4,8 @@
 export interface CodeBlock {
   readonly language: string;
   /**
-   * The word after the language. `no-run`: the block is only type-checked or parsed. `excerpt`: its first line names the file that
-   * it quotes. Empty: it is run.
+   * The word after the language. `no-run`: the block is only type-checked or parsed. `excerpt`: its
+   * first line names the file that it quotes. Empty: it is run.
    */
   readonly mode: string;
   readonly code: string;

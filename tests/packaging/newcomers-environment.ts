@@ -9,7 +9,8 @@ export async function newcomersEnvironment(): Promise<NodeJS.ProcessEnv> {
   const path = process.env["PATH"]?.split(delimiter) ?? [];
   const outside = path.filter((directory) => !directory.includes("node_modules"));
   const own = { ...process.env, PATH: outside.join(delimiter), NODE_COMPILE_CACHE: undefined };
-  // npm looks for its global settings next to the Node that runs it, and the environment below has a different Node.
+  // npm looks for its global settings next to the Node that runs it, and the environment below has
+  // a different Node.
   const { output } = await runCommand("npm", ["config", "get", "globalconfig"], tmpdir(), own);
   const globalconfig = output.trim().split("\n").at(-1) ?? "";
   const node = dirname(process.execPath);

@@ -1,4 +1,6 @@
-/** A project outside the repository, made from the packed packages: its backend needs no build step. */
+/**
+ * A project outside the repository, made from the packed packages: its backend needs no build step.
+ */
 
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { existsSync } from "node:fs";
@@ -110,7 +112,9 @@ describe.each(versions)("under Node $version", ({ version, node, part }) => {
   });
 });
 
-/** Removes the workspace's tools from PATH, so that npm runs on its own Node and finds its settings. */
+/**
+ * Removes the workspace's tools from PATH, so that npm runs on its own Node and finds its settings.
+ */
 function outsideEnvironment(): NodeJS.ProcessEnv {
   const path = process.env["PATH"]?.split(delimiter) ?? [];
   const outside = path.filter((directory) => !directory.includes("node_modules"));

@@ -1,4 +1,7 @@
-/** The code blocks of the manual, and of the READMEs of packages and examples, work as they are written. */
+/**
+ * The code blocks of the manual, and of the READMEs of packages and examples, work as they are
+ * written.
+ */
 
 import { existsSync, globSync, readFileSync } from "node:fs";
 import { cp, mkdir, mkdtemp, rm, symlink, writeFile } from "node:fs/promises";
@@ -87,7 +90,8 @@ describe.each([...readmes("packages"), ...manualPages()].filter(({ blocks }) => 
   ({ path, blocks }) => {
     let reader: Reader;
 
-    // A project outside the repository. A package's README says what to install; the manual assumes everything.
+    // A project outside the repository. A package's README says what to install; the manual assumes
+    // everything.
     beforeAll(async () => {
       const directory = join(place, path.replace(/\.md$/, ""));
       await mkdir(directory, { recursive: true });
@@ -185,7 +189,9 @@ function inPlace(code: string): string {
     .replaceAll(examplePeer, `http://127.0.0.1:${peerPort}`);
 }
 
-/** The packages are on no registry yet: their tarballs, and those of the neighbours that they need. */
+/**
+ * The packages are on no registry yet: their tarballs, and those of the neighbours that they need.
+ */
 function fromTarballs(code: string): string {
   return code.replace(/^(npm install(?: --\S+)*) (@engenho\/.*)$/gm, (_line, command, names) => {
     if (!installsEach) return "true";

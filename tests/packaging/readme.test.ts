@@ -1,4 +1,6 @@
-/** The commands and the code in README work as they are written, in a fresh copy of the repository. */
+/**
+ * The commands and the code in README work as they are written, in a fresh copy of the repository.
+ */
 
 import { existsSync } from "node:fs";
 import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
@@ -37,7 +39,8 @@ afterAll(() => rm(place, { recursive: true, force: true }));
 test("npm start installs, and both backends pass every requirement", { timeout }, async () => {
   const { code, output } = await shell(`npm start -- ${quickMode.join(" ")}`, "engenho-backends");
   expect(code, output).toBe(0);
-  // This is CI's only run of the whole suite on the filesystem, and a failed SHOULD does not change the exit code.
+  // This is CI's only run of the whole suite on the filesystem, and a failed SHOULD does not change
+  // the exit code.
   const report = await readFile(join(place, "engenho-backends/reports/conformance.json"), "utf8");
   const subjects: readonly { requirements: { status: string }[] }[] = JSON.parse(report).subjects;
   const others = subjects.map(({ requirements }) =>

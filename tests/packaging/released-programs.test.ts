@@ -81,10 +81,11 @@ test("the backends are conformant", { timeout }, async () => {
   const program = "node_modules/@engenho/conformance/dist/cli/bin.js";
   const examples = ["custom-backend", "plain-backend"];
   const subjects = examples.map((name) => `examples/${name}/conformance.ts`);
-  // Every profile in full, except durability, where one requirement for each subject hook is enough.
+  // Every profile in full, except durability, where one requirement for each subject hook is
+  // enough.
   const whole = "/^(CORE|WATCH|SNAP|CONC|EXT)-|^DUR-0(02|03|12)/";
-  // The current examples run the whole suite in their own tests. While they equal the released ones, a sample is enough
-  // here.
+  // The current examples run the whole suite in their own tests. While they equal the released
+  // ones, a sample is enough here.
   const some = "/^(CORE|WATCH|SNAP|CONC|EXT)-00[1-4]|^DUR-0(02|12)/";
   const filter = process.env["SOAK"] !== "true" && examples.every(isUnchanged) ? some : whole;
   await expectToRun("node", [

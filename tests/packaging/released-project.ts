@@ -14,7 +14,10 @@ export function releaseDirectory(name: string): string {
 
 export const firstRelease: string = releaseDirectory("first");
 
-/** Copies the released programs and the packages into a directory. Third-party packages are links into the workspace. */
+/**
+ * Copies the released programs and the packages into a directory. Third-party packages are links
+ * into the workspace.
+ */
 export async function makeReleasedProject(
   directory: string,
   packages: readonly PackedPackage[],

@@ -9,8 +9,8 @@ import { runCommand } from "../run-command.ts";
 import { releaseDirectory } from "./released-project.ts";
 
 /*
- * Each entry point's module must be assignable to its released type. An option or Driver method that became required fails this, and
- * so does a result type that became wider.
+ * Each entry point's module must be assignable to its released type. An option or Driver method
+ * that became required fails this, and so does a result type that became wider.
  */
 test.each(["first", "second", "third"])(
   "entry points have the types of the %s release",
@@ -51,7 +51,9 @@ test.each(["first", "second", "third"])(
   },
 );
 
-/** Removes private members and unique symbols, which make otherwise equal declarations incompatible. */
+/**
+ * Removes private members and unique symbols, which make otherwise equal declarations incompatible.
+ */
 function comparable(declarations: string): string {
   return declarations
     .replace(/^\s*#private;$/gm, "")

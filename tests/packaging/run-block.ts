@@ -18,14 +18,18 @@ export interface Reader {
   readonly rewrite: (code: string) => string;
 }
 
-/** The file name in the block's first line (`// my-backend.ts`), or else one made from its line number. */
+/**
+ * The file name in the block's first line (`// my-backend.ts`), or else one made from its line
+ * number.
+ */
 function fileName({ code, line }: CodeBlock): string {
   return /^\/\/ ([\w.-]+\.ts)\n/.exec(code)?.[1] ?? `readme-${line}.ts`;
 }
 
 /**
- * Runs `sh` in bash. Type-checks `ts` strictly, and then runs it: with the conformance command if it exports a subject, with vitest if
- * it declares tests, and otherwise with the oldest supported Node.
+ * Runs `sh` in bash. Type-checks `ts` strictly, and then runs it: with the conformance command if
+ * it exports a subject, with vitest if it declares tests, and otherwise with the oldest supported
+ * Node.
  */
 export async function runBlock(block: CodeBlock, reader: Reader): Promise<CommandResult> {
   const code = reader.rewrite(block.code);
@@ -51,7 +55,10 @@ export async function runBlock(block: CodeBlock, reader: Reader): Promise<Comman
   return runCommand(oldestNode, command, directory, environment);
 }
 
-/** The file that an excerpt quotes is type-checked and tested itself. The formatter wraps both differently. */
+/**
+ * The file that an excerpt quotes is type-checked and tested itself. The formatter wraps both
+ * differently.
+ */
 async function checkExcerpt(code: string): Promise<CommandResult> {
   const [, path = "", excerpt = ""] = /^\/\/ (\S+)\n(.*)$/s.exec(code) ?? [];
   const source = await readFile(join(modules, "..", path), "utf8");

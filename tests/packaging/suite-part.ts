@@ -1,6 +1,7 @@
 /**
- * Arguments that limit the suite to a few requirements, for tests that only check that an installed command works. Another
- * test runs the whole suite on the same backend. `npm run soak` does not limit it.
+ * Arguments that limit the suite to a few requirements, for tests that only check that an installed
+ * command works. Another test runs the whole suite on the same backend. `npm run soak` does not
+ * limit it.
  */
 
 const isSoak = process.env["SOAK"] === "true";

@@ -1,4 +1,6 @@
-/** `conformance --exec` finds planted bugs, works through wrappers, and tests stores on a server. */
+/**
+ * `conformance --exec` finds planted bugs, works through wrappers, and tests stores on a server.
+ */
 
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

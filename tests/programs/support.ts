@@ -12,7 +12,10 @@ export const exclusiveExample = join(repository, "packages/conformance/templates
 export const sharedExample = join(repository, "examples/driver-programs/shared.py");
 export const engenhoBin = join(repository, "packages/cli/src/bin.ts");
 
-/** The interpreter itself. A version manager's shim would add a shell script to each of a thousand starts. */
+/**
+ * The interpreter itself. A version manager's shim would add a shell script to each of a thousand
+ * starts.
+ */
 export const python = execFileSync("python3", ["-c", "import sys; print(sys.executable)"], {
   encoding: "utf8",
 }).trim();

@@ -1,4 +1,7 @@
-/** No regular expression that reads untrusted input can backtrack. The cost tests cannot count native matching. */
+/**
+ * No regular expression that reads untrusted input can backtrack. The cost tests cannot count
+ * native matching.
+ */
 
 import { globSync, readFileSync } from "node:fs";
 import { Visitor, parseSync } from "oxc-parser";

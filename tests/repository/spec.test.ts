@@ -1,4 +1,7 @@
-/** Pages mention only requirements and error codes that exist, and the specification lists every requirement. */
+/**
+ * Pages mention only requirements and error codes that exist, and the specification lists every
+ * requirement.
+ */
 
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,9 +1,10 @@
-/** The checks for registry URLs in the lockfile and machine-specific paths in the sources. */
+/** The checks of the lockfile, and of paths and comments in the sources. */
 
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
+import { commentWidthProblems } from "../../tools/check/comment-width-problems.ts";
 import { lockfileProblems } from "../../tools/check/lockfile-problems.ts";
 import { machinePathProblems } from "../../tools/check/machine-path-problems.ts";
 import { sourceFiles } from "../../tools/check/source-files.ts";
@@ -23,6 +24,15 @@ test("a lockfile must have a native package for every platform", () => {
   expect(lockfileProblems(lockfile(...most))).toEqual([
     expect.stringContaining("@parser/binding-darwin-arm64 is missing"),
   ]);
+});
+
+test("a comment may have 100 columns, and a directive or a released program more", () => {
+  const [fits, long] = ["  // ".padEnd(100, "x"), " * ".padEnd(101, "x")];
+  const directive = "// oxlint-disable-next-line ".padEnd(120, "x");
+  expect(commentWidthProblems("a.ts", [fits, directive, long].join("\n"))).toEqual([
+    "a.ts:3: wrap this comment at 100 columns",
+  ]);
+  expect(commentWidthProblems("tests/released/first/a.ts", long)).toEqual([]);
 });
 
 describe("paths of one machine", () => {

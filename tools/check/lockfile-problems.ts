@@ -1,4 +1,6 @@
-/** Checks that the lockfile installs anywhere: from each user's own registry, and on each platform. */
+/**
+ * Checks that the lockfile installs anywhere: from each user's own registry, and on each platform.
+ */
 
 const ADDRESS = /\bhttps?:\/\/\S+/;
 

@@ -2,6 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { homedir } from "node:os";
+import { commentWidthProblems } from "./comment-width-problems.ts";
 import { directionProblems } from "./direction/direction-problems.ts";
 import { manifestProblems } from "./direction/manifest-problems.ts";
 import { lockfileProblems } from "./lockfile-problems.ts";
@@ -16,6 +17,7 @@ const problems: string[] = [];
 for (const path of sourceFiles(root)) {
   const text = readFileSync(path, "utf8");
   problems.push(...machinePathProblems(path, text, machine));
+  problems.push(...commentWidthProblems(path, text));
   if (path.endsWith(".ts")) problems.push(...directionProblems(path, text));
   if (/^packages\/[^/]+\/package\.json$/.test(path)) {
     problems.push(...manifestProblems(path, JSON.parse(text)));

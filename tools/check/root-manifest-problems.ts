@@ -1,6 +1,7 @@
 /**
- * An install by git URL reads only the root package.json, and npm does not understand `catalog:`. So the root repeats the ranges of
- * the published packages' dependencies, and this check keeps the copies equal.
+ * An install by git URL reads only the root package.json, and npm does not understand `catalog:`.
+ * So the root repeats the ranges of the published packages' dependencies, and this check keeps the
+ * copies equal.
  */
 
 import { readFileSync } from "node:fs";

@@ -1,4 +1,6 @@
-/** Runs ShellCheck on the Pod script and the files that it sources. Only CI requires the program. */
+/**
+ * Runs ShellCheck on the Pod script and the files that it sources. Only CI requires the program.
+ */
 
 import { spawnSync } from "node:child_process";
 

@@ -3,7 +3,9 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 
-/** The directories that .gitignore excludes. Calling git would fail in a copy without a repository. */
+/**
+ * The directories that .gitignore excludes. Calling git would fail in a copy without a repository.
+ */
 const GENERATED: ReadonlySet<string> = new Set([
   ".git",
   "coverage",

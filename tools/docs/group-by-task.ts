@@ -1,4 +1,7 @@
-/** Groups the exports of the large entry points by task. An export's source file decides, so that new names need no tag. */
+/**
+ * Groups the exports of the large entry points by task. An export's source file decides, so that
+ * new names need no tag.
+ */
 
 import {
   type Application,
@@ -25,7 +28,10 @@ export const taskOrder = [
 
 type Task = (typeof taskOrder)[number];
 
-/** For each entry point, patterns for source paths. The first match wins, and the rest is "Low level". */
+/**
+ * For each entry point, patterns for source paths. The first match wins, and the rest is "Low
+ * level".
+ */
 const rules: Readonly<Record<string, readonly (readonly [RegExp, Task])[]>> = {
   "@engenho/sdk": [
     [/\/(check-arguments|domain|label-selector|managed|async\/.*)\.ts$/, "Low level"],

@@ -1,6 +1,7 @@
 /**
- * Generates the API reference in reports/docs. With `--check [PATH…]` it only validates, and paths limit it to the
- * packages that contain them. An undocumented export, a broken link or any other warning fails the run.
+ * Generates the API reference in reports/docs. With `--check [PATH…]` it only validates, and paths
+ * limit it to the packages that contain them. An undocumented export, a broken link or any other
+ * warning fails the run.
  */
 
 import { join, resolve } from "node:path";

@@ -1,4 +1,7 @@
-/** Shows each entry point as users import it, with the README of its package or its own first sentence. */
+/**
+ * Shows each entry point as users import it, with the README of its package or its own first
+ * sentence.
+ */
 
 import { readFileSync } from "node:fs";
 import { dirname } from "node:path";

@@ -1,4 +1,7 @@
-/** Names each document after its heading instead of its file, and redirects links to a folder to its README. */
+/**
+ * Names each document after its heading instead of its file, and redirects links to a folder to its
+ * README.
+ */
 
 import { dirname } from "node:path";
 import { type Application, Converter, normalizePath } from "typedoc";

@@ -1,4 +1,7 @@
-/** Starts a command of an install by git URL, with the Node that came with it if the running one is too old. */
+/**
+ * Starts a command of an install by git URL, with the Node that came with it if the running one is
+ * too old.
+ */
 
 import { spawn } from "node:child_process";
 import { existsSync } from "node:fs";

@@ -1,6 +1,7 @@
 /**
- * The `prepare` script, which npm runs in a temporary clone during an install by git URL. One URL is one package, so this builds
- * all published packages into dist/node_modules/@engenho, where they find each other by name. Plain JavaScript, for Node 20.
+ * The `prepare` script, which npm runs in a temporary clone during an install by git URL. One URL
+ * is one package, so this builds all published packages into dist/node_modules/@engenho, where they
+ * find each other by name. Plain JavaScript, for Node 20.
  */
 
 import { execFileSync } from "node:child_process";
@@ -48,7 +49,8 @@ function compile(names) {
 }
 
 /**
- * Copies what the package's tarball would hold, and re-exports each entry point as `engenho-backends/<name>/<subpath>`.
+ * Copies what the package's tarball would hold, and re-exports each entry point as
+ * `engenho-backends/<name>/<subpath>`.
  * @param {string} name
  */
 function addPackage(name) {
@@ -70,8 +72,8 @@ function addPackage(name) {
 }
 
 /**
- * Adds the tarball of the workspace's Node. As a dependency, it would put its `node` on the PATH of the user's scripts. Unpacked, npm
- * would spend a minute compressing it again.
+ * Adds the tarball of the workspace's Node. As a dependency, it would put its `node` on the PATH of
+ * the user's scripts. Unpacked, npm would spend a minute compressing it again.
  */
 function addNode() {
   mkdirSync("dist/runtime");

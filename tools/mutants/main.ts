@@ -1,11 +1,11 @@
 /**
- * `npm run mutants`: runs the suite on every mutant and on the correct subjects that they are built from. Exits with 1
- * if a mutant survives a requirement that it names, fails one that it does not name, or fails too many; if no mutant
- * fails some requirement; or if a correct subject fails.
+ * `npm run mutants`: runs the suite on every mutant and on the correct subjects that they are built
+ * from. Exits with 1 if a mutant survives a requirement that it names, fails one that it does not
+ * name, or fails too many; if no mutant fails some requirement; or if a correct subject fails.
  *
- * --filter TEXT   only mutants with this text, or /pattern/, in their id, title or requirements
- * --named         run each mutant only against the requirements that it names, and no correct subjects (much faster)
- * --workers N     the number of processes (default: one more than the number of cores)
+ * --filter TEXT only mutants with this text, or /pattern/, in their id, title or requirements
+ * --named run each mutant only against the requirements that it names, and no correct subjects
+ * (much faster) --workers N the number of processes (default: one more than the number of cores)
  */
 
 import { availableParallelism } from "node:os";
@@ -100,7 +100,10 @@ const isWhole = chosen.length === mutants.length;
 if (isWhole && unproven.length > 0) console.log(`not proven: ${unproven.join(" ")}`);
 if (bad.length > 0 || (isWhole && unproven.length > 0)) process.exitCode = 1;
 
-/** Matches text, or a regular expression between slashes, against the id, the title and the named requirements. */
+/**
+ * Matches text, or a regular expression between slashes, against the id, the title and the named
+ * requirements.
+ */
 function matcher(filter: string | undefined): (mutant: Mutant) => boolean {
   if (filter === undefined) return () => true;
   const source = /^\/(.+)\/$/s.exec(filter)?.[1];

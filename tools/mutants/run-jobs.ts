@@ -8,7 +8,10 @@ import type { Job, Verdict } from "./verdict.ts";
 /** Only a mutant that blocks its process takes this long. */
 const jobTimeoutMs = 120_000;
 
-/** A tmpfs on Linux. Each mutant gets about a thousand store directories, and on a disk they take a third of the time. */
+/**
+ * A tmpfs on Linux. Each mutant gets about a thousand store directories, and on a disk they take a
+ * third of the time.
+ */
 const memory = "/dev/shm";
 
 /** Returns the verdicts in job order, and calls `observe` with each one as it arrives. */

@@ -1,4 +1,7 @@
-/** `npm run picture`: runs a short journey with the real commands, and draws its output in docs/terminal.svg. */
+/**
+ * `npm run picture`: runs a short journey with the real commands, and draws its output in
+ * docs/terminal.svg.
+ */
 
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";

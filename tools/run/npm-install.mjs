@@ -40,7 +40,9 @@ export function npmInstall(manifest, parent, take, options = []) {
   }
 }
 
-/** Without a fetched Node, because npm looks for its global settings next to the one that runs it. */
+/**
+ * Without a fetched Node, because npm looks for its global settings next to the one that runs it.
+ */
 function usersPath() {
   const directories = process.env["PATH"]?.split(delimiter) ?? [];
   return directories.filter((directory) => !directory.includes("node_modules")).join(delimiter);

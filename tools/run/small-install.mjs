@@ -88,7 +88,9 @@ function clearModules() {
   }
 }
 
-/** Changes with the lockfile, and when a clone is used from another platform, such as a container. */
+/**
+ * Changes with the lockfile, and when a clone is used from another platform, such as a container.
+ */
 function fingerprint() {
   const { platform, arch } = process;
   const location = platform === "win32" ? process.cwd() : "";

@@ -49,12 +49,16 @@ const TESTBED = "packages/testbed/src/cli/main.ts";
 
 const SPEC = ["node", "--conditions=@engenho/source", "tools/spec/main.ts"];
 
-/** The compiler and the type-aware linter are Go programs, which by default spend a sixth of their time collecting garbage. */
+/**
+ * The compiler and the type-aware linter are Go programs, which by default spend a sixth of their
+ * time collecting garbage.
+ */
 const lessCollecting = { GOGC: "400" };
 
 /**
  * The static checks, slowest first.
- * @param {readonly string[]} paths Limits the two slow checks, lint and doc comments, to these paths. Empty: no limit.
+ * @param {readonly string[]} paths Limits the two slow checks, lint and doc comments, to these
+ *   paths. Empty: no limit.
  * @returns {readonly Step[]}
  */
 function checks(paths = []) {
@@ -92,8 +96,8 @@ function bench(passedArguments) {
 }
 
 /**
- * Runs vitest under Linux's batch scheduling policy where that is allowed. A process that wakes up then does not preempt
- * the running one, which saves about 5% of CPU time.
+ * Runs vitest under Linux's batch scheduling policy where that is allowed. A process that wakes up
+ * then does not preempt the running one, which saves about 5% of CPU time.
  * @returns {readonly string[]}
  */
 function vitest() {

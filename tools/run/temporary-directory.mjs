@@ -1,6 +1,6 @@
 /**
- * Finds a temporary directory on a real disk. On many systems /tmp is in memory, where the directory backend refuses to
- * open.
+ * Finds a temporary directory on a real disk. On many systems /tmp is in memory, where the
+ * directory backend refuses to open.
  */
 
 import { statfsSync } from "node:fs";

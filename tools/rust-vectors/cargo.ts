@@ -8,7 +8,8 @@ import { join } from "node:path";
 const here = import.meta.dirname;
 
 /**
- * Builds and runs one of the Rust programs in this folder. Throws if cargo is missing or the program fails.
+ * Builds and runs one of the Rust programs in this folder. Throws if cargo is missing or the
+ * program fails.
  * @throws Error if there is no cargo, or the program fails.
  */
 function runCargo(program: string, passedArguments: readonly string[]): void {

@@ -16,7 +16,10 @@ interface CatalogVector {
   readonly ours: StoredBytes;
 }
 
-/** A corrupt file, and the kind of error that each implementation reports. Null means that it is accepted. */
+/**
+ * A corrupt file, and the kind of error that each implementation reports. Null means that it is
+ * accepted.
+ */
 interface UnsoundVector {
   readonly id: string;
   readonly bytes: StoredBytes;

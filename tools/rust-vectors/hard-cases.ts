@@ -4,7 +4,9 @@ import type { ResourceRef } from "@engenho/sdk";
 import { yamlOf } from "./root-cases.ts";
 import type { StoredPayload } from "./stored-bytes.ts";
 
-/** What happens to a resource that both implementations handle, as seen after reopening the store. */
+/**
+ * What happens to a resource that both implementations handle, as seen after reopening the store.
+ */
 export interface Fate {
   /** Rust replaces what we wrote. */
   readonly rustReplaces: "in place" | "a second file" | "another resource" | "refused";

@@ -1,4 +1,7 @@
-/** Runs the hard cases: each implementation writes, replaces and deletes what the other one has written. */
+/**
+ * Runs the hard cases: each implementation writes, replaces and deletes what the other one has
+ * written.
+ */
 
 import { createInMemoryBackend, type ResourceRef } from "@engenho/sdk";
 import { askRevoada, hex, type RustOutcome, type RustStep } from "./run-revoada.ts";
@@ -76,7 +79,10 @@ export async function liveHard(lab: RustLab): Promise<void> {
   }
 }
 
-/** Paths do not matter in memory, so a snapshot of all cases must survive a round trip through Rust's store. */
+/**
+ * Paths do not matter in memory, so a snapshot of all cases must survive a round trip through
+ * Rust's store.
+ */
 async function travelInSnapshot(lab: RustLab): Promise<void> {
   await using ours = await createInMemoryBackend();
   for (const one of hardCases) await ours.apply("yaml", payloadBytes(one.body(1)));
@@ -150,7 +156,10 @@ function askFirst(roots: readonly Roots[]): readonly Answers[] {
   });
 }
 
-/** The outcome after Rust replaces a resource. If there are two files, Rust shows the one that it reads last. */
+/**
+ * The outcome after Rust replaces a resource. If there are two files, Rust shows the one that it
+ * reads last.
+ */
 function replaces(one: HardCase, { replacedByRust }: Roots, answer: Answers): Fate["rustReplaces"] {
   if ("error" in answer.replaced) return "refused";
   const files = Object.keys(readTree(replacedByRust)).filter((path) => path.endsWith(".envelope"));

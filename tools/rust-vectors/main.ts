@@ -1,4 +1,7 @@
-/** Compares our code with the Rust implementation in both directions, and saves the results as test vectors. */
+/**
+ * Compares our code with the Rust implementation in both directions, and saves the results as test
+ * vectors.
+ */
 
 import { writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";

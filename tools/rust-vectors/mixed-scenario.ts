@@ -1,4 +1,6 @@
-/** Both implementations take turns writing to one directory, and each must find what the other left. */
+/**
+ * Both implementations take turns writing to one directory, and each must find what the other left.
+ */
 
 import { askRevoada, hex, type RustStep } from "./run-revoada.ts";
 import { yamlOf } from "./root-cases.ts";
@@ -6,7 +8,10 @@ import { nameOf, type RustLab } from "./rust-lab.ts";
 import type { Operation, Sight } from "./stages.ts";
 import { payloadBytes, type StoredPayload, storeBytes } from "./stored-bytes.ts";
 
-/** The last version written to each resource, by name. Names that start with "node" are Nodes, and the others are Pods. */
+/**
+ * The last version written to each resource, by name. Names that start with "node" are Nodes, and
+ * the others are Pods.
+ */
 type State = Readonly<Record<string, number>>;
 
 /** The changes from one state to the next, as steps for each implementation. */
@@ -52,7 +57,9 @@ const states: readonly State[] = [
   { a: 5, b: 4, node2: 4, c: 5 },
 ];
 
-/** Rust takes the odd turns and we take the even ones. Then each restores a snapshot of the other. */
+/**
+ * Rust takes the odd turns and we take the even ones. Then each restores a snapshot of the other.
+ */
 export async function mixedLife(lab: RustLab): Promise<void> {
   const root = lab.newRoot();
   const snapshots: string[] = [];

@@ -1,4 +1,6 @@
-/** Resources that both implementations store at the same path, so that either can read the other's. */
+/**
+ * Resources that both implementations store at the same path, so that either can read the other's.
+ */
 
 import { encodeEnvelope, type ResourceRef } from "@engenho/sdk";
 import { payloadBytes, type StoredPayload, storeBytes } from "./stored-bytes.ts";

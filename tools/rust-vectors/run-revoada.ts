@@ -3,7 +3,10 @@
 import type { ResourceRef } from "@engenho/sdk";
 import { askCargo } from "./cargo.ts";
 
-/** One step; `on` names a store that an earlier step opened. `revoada/src/step.rs` has the same list. */
+/**
+ * One step; `on` names a store that an earlier step opened. `revoada/src/step.rs` has the same
+ * list.
+ */
 export type RustStep =
   | { readonly step: "open"; readonly on: string; readonly root: string }
   | { readonly step: "memory" | "close" | "count" | "snapshot"; readonly on: string }

@@ -36,7 +36,9 @@ export class RustLab {
     return copy;
   }
 
-  /** Opens our backend on a directory, reads, writes and closes, and records all of that as a stage. */
+  /**
+   * Opens our backend on a directory, reads, writes and closes, and records all of that as a stage.
+   */
   async live(
     id: string,
     root: string,

@@ -1,4 +1,7 @@
-/** Records one use of the filesystem backend: the files before, what it read and wrote, and the files after. */
+/**
+ * Records one use of the filesystem backend: the files before, what it read and wrote, and the
+ * files after.
+ */
 
 import { BackendError, type ResourceRef, type StoreBackend } from "@engenho/sdk";
 import type { FileTree } from "./file-tree.ts";

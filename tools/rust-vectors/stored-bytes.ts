@@ -1,4 +1,7 @@
-/** Encodings of bytes in the vectors files: hex, compressed if they are long, or a formula for generated payloads. */
+/**
+ * Encodings of bytes in the vectors files: hex, compressed if they are long, or a formula for
+ * generated payloads.
+ */
 
 import { brotliCompressSync, brotliDecompressSync } from "node:zlib";
 

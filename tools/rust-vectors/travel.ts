@@ -1,4 +1,6 @@
-/** Checks that each implementation reads the directories and snapshots that the other one writes. */
+/**
+ * Checks that each implementation reads the directories and snapshots that the other one writes.
+ */
 
 import { createInMemoryBackend } from "@engenho/sdk";
 import { askRevoada, hex, type RustOutcome, type RustStep } from "./run-revoada.ts";
@@ -83,7 +85,9 @@ function readByRust(lab: RustLab, root: string, ours: Stage, sights: readonly Si
   return storeBytes(Buffer.from(String([...snapshots][0]), "hex"));
 }
 
-/** We open a root that Rust wrote, and restore its snapshot in memory and into a root of our own. */
+/**
+ * We open a root that Rust wrote, and restore its snapshot in memory and into a root of our own.
+ */
 async function readRust(lab: RustLab): Promise<void> {
   const root = lab.newRoot();
   const cases = [...rootCases, nomadJob];

@@ -1,4 +1,7 @@
-/** Checks the wire formats against serde and ciborium, and turns the Rust program's output into vectors. */
+/**
+ * Checks the wire formats against serde and ciborium, and turns the Rust program's output into
+ * vectors.
+ */
 
 import {
   decodeEnvelope,

@@ -1,6 +1,6 @@
 /**
- * `npm run spec`: regenerates the requirement lists in docs/specification.md. With `--check` it changes nothing, and
- * fails if they are out of date.
+ * `npm run spec`: regenerates the requirement lists in docs/specification.md. With `--check` it
+ * changes nothing, and fails if they are out of date.
  */
 
 import { readFileSync, writeFileSync } from "node:fs";

@@ -6,8 +6,9 @@ import { type Requirement, requirements } from "../../packages/conformance/src/i
 const marker = /(<!-- npm run spec: (.+) -->\n)(?:\n?(?:- .*\n(?: .*\n)*)+)?/g;
 
 /**
- * Returns the page with every list regenerated. A marker names the first id of its list, and the list ends before the
- * next marker's id. Throws if a requirement belongs to no list or a marker is invalid.
+ * Returns the page with every list regenerated. A marker names the first id of its list, and the
+ * list ends before the next marker's id. Throws if a requirement belongs to no list or a marker is
+ * invalid.
  */
 export function withLists(spec: string, all: readonly Requirement[] = requirements): string {
   const firsts = [...spec.matchAll(marker)].flatMap(([, , text = ""]) => firstId(text) ?? []);

@@ -1,4 +1,7 @@
-/** The test files that take longest, by project: `npm test`, which sets QUICK, leaves them to `CI=true npm test`. */
+/**
+ * The test files that take longest, by project: `npm test`, which sets QUICK, leaves them to
+ * `CI=true npm test`.
+ */
 
 const longest: Readonly<Record<string, readonly string[]>> = {
   bench: ["test/bench.test.ts"],

@@ -1,4 +1,6 @@
-/** Seeds fast-check, so that a property that fails for rare values fails on every run or on none. */
+/**
+ * Seeds fast-check, so that a property that fails for rare values fails on every run or on none.
+ */
 
 import { configureGlobal } from "fast-check";
 

@@ -9,7 +9,8 @@ export async function copyRepository(repository: string, target: string): Promis
   const files = await runOrThrow("git", ["ls-files", "-co", "--exclude-standard"], repository);
   for (const path of files.trim().split("\n")) {
     if (!existsSync(join(repository, path))) continue; // removed, and not yet committed
-    // Synchronous, because the asynchronous `cp` waits for the thread pool several times for each file.
+    // Synchronous, because the asynchronous `cp` waits for the thread pool several times for each
+    // file.
     cpSync(join(repository, path), join(target, path));
   }
 }

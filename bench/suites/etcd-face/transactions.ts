@@ -1,4 +1,7 @@
-/** The CPU time and memory that the transactions of kube-apiserver cost each server, with one watcher. */
+/**
+ * The CPU time and memory that the transactions of kube-apiserver cost each server, with one
+ * watcher.
+ */
 
 import {
   compareTargets,

@@ -1,4 +1,7 @@
-/** `kubectl apply` of a file with many ConfigMaps, first new and then unchanged, compared with a real kube-apiserver. */
+/**
+ * `kubectl apply` of a file with many ConfigMaps, first new and then unchanged, compared with a
+ * real kube-apiserver.
+ */
 
 import { execFile } from "node:child_process";
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
@@ -39,7 +42,10 @@ async function openCluster(): Promise<Served> {
   return { kubeconfig, [Symbol.asyncDispose]: () => plane.close() };
 }
 
-/** @param isNew Whether each run creates new objects. Otherwise it applies objects that already exist. */
+/**
+ * @param isNew Whether each run creates new objects. Otherwise it applies objects that already
+ *   exist.
+ */
 async function open(
   serve: () => Promise<Served>,
   operations: number,
@@ -50,8 +56,9 @@ async function open(
   const file = join(directory, "all.json");
   const env = { HOME: directory, KUBECONFIG: join(directory, "kubeconfig") };
   await writeFile(env.KUBECONFIG, served.kubeconfig, { mode: 0o600 });
-  // By default kubectl parses the server's OpenAPI document twice for each object that exists. The real one is large and the
-  // face's is small, so that would measure kubectl's parser. With this flag kubectl does the same work for both servers.
+  // By default kubectl parses the server's OpenAPI document twice for each object that exists. The
+  // real one is large and the face's is small, so that would measure kubectl's parser. With this
+  // flag kubectl does the same work for both servers.
   const args = ["apply", "--openapi-patch=false", "-f", file];
   const apply = (): Promise<unknown> => run(client?.path ?? "", args, { env });
   const write = (prefix: string): Promise<void> => {

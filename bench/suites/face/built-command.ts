@@ -1,4 +1,7 @@
-/** Users run compiled JavaScript. Running the sources would also measure the stripping of their types. */
+/**
+ * Users run compiled JavaScript. Running the sources would also measure the stripping of their
+ * types.
+ */
 
 import { execFile } from "node:child_process";
 import { join } from "node:path";

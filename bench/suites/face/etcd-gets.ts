@@ -1,4 +1,7 @@
-/** A consistent GET on etcd, compared with a kube-apiserver on the same etcd. Both use TLS and a token. */
+/**
+ * A consistent GET on etcd, compared with a kube-apiserver on the same etcd. Both use TLS and a
+ * token.
+ */
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";

@@ -1,4 +1,7 @@
-/** Whole processes of the built `engenho` command: its start-up beside a real server's, and `apply` beside the bare SDK. */
+/**
+ * Whole processes of the built `engenho` command: its start-up beside a real server's, and `apply`
+ * beside the bare SDK.
+ */
 
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";

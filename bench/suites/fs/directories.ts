@@ -6,9 +6,9 @@ import { join, resolve } from "node:path";
 const made: string[] = [];
 
 /**
- * Creates an empty directory that is removed only when the process exits. Removing files slows a filesystem
- * for minutes: ext4 without a journal skips recently freed inodes, which raised file creation from 0.03 to
- * 0.7 ms.
+ * Creates an empty directory that is removed only when the process exits. Removing files slows a
+ * filesystem for minutes: ext4 without a journal skips recently freed inodes, which raised file
+ * creation from 0.03 to 0.7 ms.
  */
 export function makeDirectory(): string {
   const parent = resolve("reports");

@@ -1,4 +1,7 @@
-/** Durable writes by one writer and by many: files, the journal, and other databases on the same disk. */
+/**
+ * Durable writes by one writer and by many: files, the journal, and other databases on the same
+ * disk.
+ */
 
 import { join } from "node:path";
 import { monitorEventLoopDelay } from "node:perf_hooks";
@@ -15,8 +18,8 @@ import { type Time, writingFor } from "./writing-for.ts";
 type Options = Omit<FsBackendOptions, "root">;
 
 /**
- * Applies each round's bodies in a new namespace. The store stays open, because cold worker threads need a
- * third more CPU.
+ * Applies each round's bodies in a new namespace. The store stays open, because cold worker threads
+ * need a third more CPU.
  */
 function applying(name: string, writers: number, options: Options = {}): Contestant {
   return {
@@ -112,8 +115,9 @@ export const writeCases: readonly BenchCase[] = [
     subject: applying(journalMode, 1, { journal: true }),
     ...(sqlite !== undefined && { floor: sqlite, bar: { atLeast: 0.6 } }),
   },
-  // CPU limits this case. A C program that batches as the backend does needs 140 µs for each write, nearly all
-  // in the kernel. Node needs about 200 on its workers and 70 on the main thread, which fills two cores at 0.8.
+  // CPU limits this case. A C program that batches as the backend does needs 140 µs for each write,
+  // nearly all in the kernel. Node needs about 200 on its workers and 70 on the main thread, which
+  // fills two cores at 0.8.
   comparedWithLoop(64, 1.1, {
     name: "applies that survive power loss, 64 writers",
     measures: "rate",

@@ -1,4 +1,6 @@
-/** Applies by one client and by many, compared with plain server-side applies over one connection. */
+/**
+ * Applies by one client and by many, compared with plain server-side applies over one connection.
+ */
 
 import { encodeEnvelope } from "@engenho/sdk";
 import type { BenchCase, Contestant } from "../../src/bench-case.ts";

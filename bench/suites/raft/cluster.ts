@@ -1,4 +1,7 @@
-/** The cluster that all cases of the suite share: three members, started when the first case needs them. */
+/**
+ * The cluster that all cases of the suite share: three members, started when the first case needs
+ * them.
+ */
 
 import { etcd, type EtcdCluster, serverForTests, startEtcd } from "@engenho/testbed";
 
@@ -7,7 +10,9 @@ const server = await serverForTests(etcd);
 /** Whether etcd is available. If not, `serverForTests` has printed why. */
 export const hasEtcd: boolean = server !== undefined;
 
-/** The database quota in bytes. Nothing is compacted during a run, and etcd's default is only 2 GiB. */
+/**
+ * The database quota in bytes. Nothing is compacted during a run, and etcd's default is only 2 GiB.
+ */
 const quota = 8 * 1024 ** 3;
 
 let started: Promise<EtcdCluster> | undefined;

@@ -1,7 +1,7 @@
 /**
- * Measures how long writes stall when the leader is killed, compared with plain clients in the same rounds.
- * Each round also checks that no acknowledged write was lost and that the history is linearizable; a
- * violation fails the run.
+ * Measures how long writes stall when the leader is killed, compared with plain clients in the same
+ * rounds. Each round also checks that no acknowledged write was lost and that the history is
+ * linearizable; a violation fails the run.
  */
 
 import { createRaftBackend } from "@engenho/backend-raft";
@@ -136,9 +136,9 @@ async function loseLeader(cluster: EtcdCluster, round: number): Promise<Gaps> {
   const parties = [backend, plain, impatient];
   let isOver = false;
   /**
-   * After the kill, each party stops at its goal. Otherwise fast parties would keep writing while slow ones
-   * wait for their deadlines, and a member more than 5,000 writes behind takes minutes to catch up ("too many
-   * requests").
+   * After the kill, each party stops at its goal. Otherwise fast parties would keep writing while
+   * slow ones wait for their deadlines, and a member more than 5,000 writes behind takes minutes to
+   * catch up ("too many requests").
    */
   let lastGoals: readonly number[] = [];
   const writing = parties.map((party, i) =>

@@ -14,7 +14,8 @@ interface Watched {
 /** A watch that records when its events arrive. */
 export interface PlainWatch {
   /**
-   * The arrival times of the next `count` events, from `process.hrtime.bigint()`, which all threads share.
+   * The arrival times of the next `count` events, from `process.hrtime.bigint()`, which all threads
+   * share.
    */
   heard(count: number): Promise<readonly bigint[]>;
   close(): Promise<unknown>;

@@ -1,6 +1,6 @@
 /**
- * The floor: plain `@grpc/grpc-js` with its defaults. Requests are encoded in advance, and responses are
- * decoded only enough to check for success.
+ * The floor: plain `@grpc/grpc-js` with its defaults. Requests are encoded in advance, and
+ * responses are decoded only enough to check for success.
  */
 
 import { Client, credentials } from "@grpc/grpc-js";
@@ -50,7 +50,8 @@ export class RawEtcd {
   }
 
   /**
-   * Starts a watch that reports the number of events in each response, and resolves once it is established.
+   * Starts a watch that reports the number of events in each response, and resolves once it is
+   * established.
    */
   async watch(key: string, end: string, onEvents: (events: number) => void): Promise<void> {
     const stream = this.#client.makeBidiStreamRequest<Uint8Array, Buffer>(

@@ -1,5 +1,6 @@
 /**
- * Reads from another handle during restores. Each must see the complete old store or the complete new one.
+ * Reads from another handle during restores. Each must see the complete old store or the complete
+ * new one.
  */
 
 import { createRaftBackend } from "@engenho/backend-raft";
@@ -10,7 +11,8 @@ import { endpoints, freshPrefix } from "./cluster.ts";
 
 const restored: Readonly<Record<Size, number>> = { full: 20_000, small: 2_000, tiny: 200 };
 /**
- * The number of resources in each list, tagged with their store's number. It exceeds one etcd transaction.
+ * The number of resources in each list, tagged with their store's number. It exceeds one etcd
+ * transaction.
  */
 const marks = 256;
 const kind = "Mark";
@@ -33,7 +35,9 @@ class NumberedStores {
     return encodeSnapshot([...marked, ...this.#others]);
   }
 
-  /** Lists the marks, and throws unless they are exactly those of store `before` or store `after`. */
+  /**
+   * Lists the marks, and throws unless they are exactly those of store `before` or store `after`.
+   */
   async read(store: StoreBackend, before: number, after: number): Promise<number> {
     const { items } = await store.list(kind, undefined, "json");
     const [number = Number.NaN, ...more] = new Set(items.map(({ body }) => numberIn(body)));

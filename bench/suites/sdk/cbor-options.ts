@@ -1,4 +1,6 @@
-/** The options that the SDK passes to cbor-x. The floors must use the same ones to be comparable. */
+/**
+ * The options that the SDK passes to cbor-x. The floors must use the same ones to be comparable.
+ */
 
 export const cborOptions = {
   useRecords: false,

@@ -36,8 +36,8 @@ let restoredCount = 0;
 const restoredInRound = byRound(() => encodeSnapshot(freshEntries(restoredCount)));
 
 /**
- * A snapshot for warming up before each run. The previous run's garbage needs a full collection, which also
- * discards optimised code.
+ * A snapshot for warming up before each run. The previous run's garbage needs a full collection,
+ * which also discards optimised code.
  */
 function smallSnapshot(): Uint8Array {
   return encodeSnapshot(freshEntries(1_000));

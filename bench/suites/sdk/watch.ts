@@ -15,8 +15,8 @@ import type { Manifest } from "../../src/manifests.ts";
 const readers: Readonly<Record<Size, number>> = { full: 1_000, small: 1_000, tiny: 10 };
 
 /**
- * Applies manifests to a store with many watches, and waits until all have read each event. The rate counts
- * events read, each with its own copy of the body.
+ * Applies manifests to a store with many watches, and waits until all have read each event. The
+ * rate counts events read, each with its own copy of the body.
  */
 function watched(applied: "yaml" | "native", format: ResourceFormat): Contestant {
   return {

@@ -53,7 +53,8 @@ export async function createRedisBackend(options: RedisBackendOptions): Promise<
   const driver: Driver = {
     async load() {
       if (create) await redis.setnx(positionKey, 0).catch(rethrow);
-      // The position comes first. The SDK uses the log to catch up with writes that happen in between.
+      // The position comes first. The SDK uses the log to catch up with writes that happen in
+      // between.
       const position = await redis.get(positionKey).catch(rethrow);
       if (position === null) throw new BackendError("not_found", `there is no store "${store}"`);
       const fields = await redis.hgetallBuffer(entriesKey).catch(rethrow);
@@ -66,7 +67,8 @@ export async function createRedisBackend(options: RedisBackendOptions): Promise<
     sync: async () => BigInt((await redis.get(positionKey).catch(rethrow)) ?? 0),
     close: async () => redis.disconnect(),
   };
-  // Writes outlive this process. Whether they survive a crash of the server depends on its configuration.
+  // Writes outlive this process. Whether they survive a crash of the server depends on its
+  // configuration.
   const capabilities = { durability: "process" } as const;
   return await createBackend(driver, { name: "redis", capabilities, defaultNamespace });
 }

@@ -23,7 +23,10 @@ export async function connect(server: Server): Promise<Redis> {
   return rethrow(cause);
 }
 
-/** `unavailable` has the outcome `unknown`, so the SDK finds out whether a write happened before it continues. */
+/**
+ * `unavailable` has the outcome `unknown`, so the SDK finds out whether a write happened before it
+ * continues.
+ */
 export function rethrow(cause: unknown): never {
   const { message } = cause as Error;
   const isDenied = /^(?:NOAUTH|WRONGPASS|NOPERM) /.test(message);

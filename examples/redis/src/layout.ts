@@ -24,7 +24,10 @@ export function refOf(field: string): ResourceRef {
   return JSON.parse(field);
 }
 
-/** The revision, a line break, and the envelope. The envelope is binary: never convert it to a string. */
+/**
+ * The revision, a line break, and the envelope. The envelope is binary: never convert it to a
+ * string.
+ */
 export function valueOf({ revision, envelope }: StoredEntry): Buffer {
   return Buffer.concat([Buffer.from(`${revision}\n`), envelope]);
 }

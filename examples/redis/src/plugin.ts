@@ -1,4 +1,7 @@
-/** The address `redis://host:6379/store?db=0`. The password comes from `REDISCLI_AUTH`, as for redis-cli. */
+/**
+ * The address `redis://host:6379/store?db=0`. The password comes from `REDISCLI_AUTH`, as for
+ * redis-cli.
+ */
 
 import {
   type BackendPlugin,

@@ -54,7 +54,9 @@ function statusOf(error: unknown): number | undefined {
   return error instanceof s3.S3ServiceException ? error.$metadata.httpStatusCode : undefined;
 }
 
-/** Names the errors that repeating a request cannot cure. The SDK treats all others as an outage. */
+/**
+ * Names the errors that repeating a request cannot cure. The SDK treats all others as an outage.
+ */
 function rethrow(cause: unknown): never {
   const { name, message } = cause as Error;
   if (name === "NoSuchBucket") throw new BackendError("not_found", message, { cause });

@@ -16,8 +16,9 @@ import { join } from "node:path";
 import { secondsOf } from "./file-operations.ts";
 
 /**
- * Copies a tree as it is at one instant. The copy blocks the event loop, so the store starts no new write. Writes that its threads
- * have already begun continue, so the copy is repeated until the tree has not changed during it.
+ * Copies a tree as it is at one instant. The copy blocks the event loop, so the store starts no new
+ * write. Writes that its threads have already begun continue, so the copy is repeated until the
+ * tree has not changed during it.
  */
 export function copyAtOneInstant(from: string, to: string): void {
   for (;;) {
@@ -33,7 +34,10 @@ export function copyAtOneInstant(from: string, to: string): void {
   }
 }
 
-/** Keeps modification times to the microsecond, because revisions are stored in them. `fs.cp` rounds them. */
+/**
+ * Keeps modification times to the microsecond, because revisions are stored in them. `fs.cp` rounds
+ * them.
+ */
 export function copyTree(from: string, to: string): void {
   mkdirSync(to, { mode: statSync(from).mode });
   for (const entry of readdirSync(from, { withFileTypes: true })) {

@@ -8,7 +8,10 @@ import type { PlatformEvidence } from "./evidence/platform-evidence.ts";
 import { type FileOperations, fileOperations } from "./file-operations.ts";
 import { appendRunner } from "./journal/append-runner.ts";
 
-/** Every modification goes through `operations` or a runner, except for the lock file (see root-lock.ts). */
+/**
+ * Every modification goes through `operations` or a runner, except for the lock file (see
+ * root-lock.ts).
+ */
 export interface Disk {
   /** Used for infrequent work, such as opening and restoring. */
   readonly operations: FileOperations;

@@ -33,8 +33,8 @@ import type { TreeReader } from "./reading/tree-reader.ts";
 import type { Disk } from "./disk.ts";
 
 /**
- * The number of batches in flight, each on its own thread. On two cores, six were 5 % faster on a filesystem
- * without a journal and slower on one with a journal.
+ * The number of batches in flight, each on its own thread. On two cores, six were 5 % faster on a
+ * filesystem without a journal and slower on one with a journal.
  */
 const maxBatchesInFlight = 4;
 
@@ -42,8 +42,8 @@ const maxBatchesInFlight = 4;
 const filesPerJob = 64;
 
 /**
- * The tree below a root. Paths are relative to it and use `/`. Every parent directory is checked before use,
- * so that no symbolic link leads outside the root.
+ * The tree below a root. Paths are relative to it and use `/`. Every parent directory is checked
+ * before use, so that no symbolic link leads outside the root.
  *
  * Methods throw a `BackendError` with an accurate outcome. After a failed fsync they all throw
  * `StoreFailedError`.
@@ -52,7 +52,10 @@ export class DurableTree {
   readonly root: string;
   readonly #place: Place;
   readonly #runner: JobRunner;
-  /** A separate runner for the journal, so that appends do not queue behind the fsyncs of resource files. */
+  /**
+   * A separate runner for the journal, so that appends do not queue behind the fsyncs of resource
+   * files.
+   */
   readonly #appender: JobRunner;
   readonly #syncs: boolean;
   readonly #commits: GroupCommit;
@@ -114,13 +117,17 @@ export class DurableTree {
   }
 
   /**
-   * Commits a change in a batch with concurrent ones. Two changes to one file must not be in flight together.
+   * Commits a change in a batch with concurrent ones. Two changes to one file must not be in flight
+   * together.
    */
   commit(change: Change): Promise<void> {
     return this.#commits.add(change);
   }
 
-  /** Commits changes to distinct files as one batch, which uses one thread. Returns an error or undefined for each. */
+  /**
+   * Commits changes to distinct files as one batch, which uses one thread. Returns an error or
+   * undefined for each.
+   */
   async commitTogether(changes: readonly Change[]): Promise<CommitResult["errors"]> {
     const { errors, syncs } = await this.#commitBatch(changes);
     this.#commits.statistics.syncs += syncs;
@@ -128,8 +135,9 @@ export class DurableTree {
   }
 
   /**
-   * Appends change records after creating their directories and checking their target paths. Earlier appends
-   * may still be in flight. Returns undefined if nothing was appended; use {@link appendExclusive} then.
+   * Appends change records after creating their directories and checking their target paths.
+   * Earlier appends may still be in flight. Returns undefined if nothing was appended; use
+   * {@link appendExclusive} then.
    */
   async appendPipelined<R>(append: Append<R>): Promise<CommitResult | undefined> {
     this.assertNotFailed();
@@ -139,8 +147,8 @@ export class DurableTree {
   }
 
   /**
-   * Appends the records of the changes that are not blocked, and returns an error for each of the others. No
-   * other append may be in flight.
+   * Appends the records of the changes that are not blocked, and returns an error for each of the
+   * others. No other append may be in flight.
    */
   async appendExclusive<R>(append: Append<R>): Promise<CommitResult> {
     this.assertNotFailed();
@@ -185,7 +193,10 @@ export class DurableTree {
     }
   }
 
-  /** Renames a file, or returns false if the source is missing. The caller must fsync the directories. */
+  /**
+   * Renames a file, or returns false if the source is missing. The caller must fsync the
+   * directories.
+   */
   async renameIfThere(from: string, to: string): Promise<boolean> {
     try {
       await this.#place.operations.rename(this.absolute(from), this.absolute(to));
@@ -241,7 +252,10 @@ export class DurableTree {
     }
   }
 
-  /** Creates the parent directories of `paths` durably. Throws `conflict` if something blocks a path. */
+  /**
+   * Creates the parent directories of `paths` durably. Throws `conflict` if something blocks a
+   * path.
+   */
   async makeParents(paths: readonly string[]): Promise<void> {
     this.assertNotFailed();
     const durable = [...this.#durable()];
@@ -254,7 +268,10 @@ export class DurableTree {
     return this.#withBackendErrors(() => hasDirectory(this.#place, directory));
   }
 
-  /** Whether a file exists in an already checked directory. Throws `conflict` if it is not a regular file. */
+  /**
+   * Whether a file exists in an already checked directory. Throws `conflict` if it is not a regular
+   * file.
+   */
   hasFile(path: string): Promise<boolean> {
     return this.#withBackendErrors(() => hasFile(this.#place, path));
   }
@@ -309,7 +326,8 @@ export class DurableTree {
   }
 
   /**
-   * Fails the store permanently: every later change throws. Returns the error for the operation in flight.
+   * Fails the store permanently: every later change throws. Returns the error for the operation in
+   * flight.
    */
   fail(message: string, cause: unknown): StoreFailedError {
     return this.#failureLatch.fail(message, cause);
@@ -349,8 +367,8 @@ export class DurableTree {
   }
 
   /**
-   * The directories known to be durable. Other writers may recreate them, so with other writers nothing is
-   * cached.
+   * The directories known to be durable. Other writers may recreate them, so with other writers
+   * nothing is cached.
    */
   #durable(): Set<string> {
     return this.#isSoleWriter ? this.#durableDirectories : new Set();
@@ -363,7 +381,8 @@ export class DurableTree {
 
   #committed({ problems, failure, syncs }: BatchResult): CommitResult {
     if (failure !== undefined) this.#failureLatch.failFor(failure);
-    // The kernel reports a writeback error to only one fsync, so another batch's failure fails this one too.
+    // The kernel reports a writeback error to only one fsync, so another batch's failure fails this
+    // one too.
     const { failure: final } = this.#failureLatch;
     const errors = problems.map((problem) => final ?? (problem && problemError(problem)));
     return { errors, syncs };

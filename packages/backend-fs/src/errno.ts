@@ -1,6 +1,6 @@
 /**
- * Errno names such as `ENOSPC`, including those that Node does not know. The SDK has the same table, but
- * worker threads start faster without importing it.
+ * Errno names such as `ENOSPC`, including those that Node does not know. The SDK has the same
+ * table, but worker threads start faster without importing it.
  */
 
 /** Node reports these as `Unknown system error` with the Linux error number. */
@@ -13,15 +13,16 @@ const unnamed: Readonly<Record<string, string>> = {
 
 /** The errno name of an error, or undefined if it has no code. */
 export function errnoOf(error: unknown): string | undefined {
-  // Avoid `instanceof Error`: in Jest and in vitest's vmThreads, errors from node:fs belong to another realm.
+  // Avoid `instanceof Error`: in Jest and in vitest's vmThreads, errors from node:fs belong to
+  // another realm.
   if (typeof error !== "object" || error === null || !("code" in error)) return undefined;
   const { code } = error;
   return typeof code === "string" ? (unnamed[code] ?? code) : undefined;
 }
 
 /**
- * Errors that rename(2) and unlink(2) raise before they modify anything. After any other error, such as an
- * I/O error or a network timeout, the outcome is unknown.
+ * Errors that rename(2) and unlink(2) raise before they modify anything. After any other error,
+ * such as an I/O error or a network timeout, the outcome is unknown.
  */
 const refusals: ReadonlySet<string> = new Set([
   "EACCES",

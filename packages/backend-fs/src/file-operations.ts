@@ -16,7 +16,10 @@ export interface OpenFile {
 /** The type of a directory entry, worded for use in messages. */
 export type FoundKind = "a file" | "a directory" | "a symbolic link" | "something else";
 
-/** The operations that writes are built from. None follows a symbolic link in the last path component. */
+/**
+ * The operations that writes are built from. None follows a symbolic link in the last path
+ * component.
+ */
 export interface FileOperations {
   /** The type of the entry at a path, or undefined if there is none. */
   entryKind(path: string): Promise<FoundKind | undefined>;
@@ -36,8 +39,8 @@ export interface FileOperations {
   /** The size of the file in bytes. */
   lengthOf(file: OpenFile): Promise<number>;
   /**
-   * Sets the mtime, in whole microseconds since 1970. Fails with EOVERFLOW if the filesystem stores a
-   * different value.
+   * Sets the mtime, in whole microseconds since 1970. Fails with EOVERFLOW if the filesystem stores
+   * a different value.
    */
   setModified(file: OpenFile, microseconds: number): Promise<void>;
   /** fsync(2) on a file or directory. */
@@ -161,8 +164,8 @@ function nothingIfMissing(error: unknown): undefined {
 }
 
 /**
- * The latest supported mtime in microseconds (year 2096). From 2106 on, seconds in a double lose microsecond
- * precision.
+ * The latest supported mtime in microseconds (year 2096). From 2106 on, seconds in a double lose
+ * microsecond precision.
  */
 export const latestTime = 4_000_000_000_000_000;
 
@@ -172,8 +175,8 @@ export function storableTime(microseconds: number): number {
 }
 
 /**
- * Converts microseconds to seconds for utimes(2). Adding half a microsecond protects against truncation,
- * except on Windows, which rounds.
+ * Converts microseconds to seconds for utimes(2). Adding half a microsecond protects against
+ * truncation, except on Windows, which rounds.
  */
 export function secondsOf(microseconds: number): number {
   return (isWindows ? microseconds : microseconds + 0.5) / 1e6;
@@ -185,8 +188,8 @@ export function modifiedOf({ mtimeNs }: fs.BigIntStats): number {
 }
 
 /**
- * Checks that an mtime was stored exactly. Filesystems silently round or clamp values that they cannot
- * represent.
+ * Checks that an mtime was stored exactly. Filesystems silently round or clamp values that they
+ * cannot represent.
  */
 export function assertModified(found: fs.BigIntStats, microseconds: number): void {
   if (modifiedOf(found) === microseconds) return;

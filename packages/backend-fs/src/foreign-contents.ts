@@ -6,8 +6,8 @@ import type { DurableTree } from "./durable-tree.ts";
 import { journalDirectory, restoreDirectory, temporaryDirectory } from "./internal-directories.ts";
 
 /**
- * The names that the store uses in each internal directory. It clears these directories, which would delete
- * anything else.
+ * The names that the store uses in each internal directory. It clears these directories, which
+ * would delete anything else.
  */
 const ownContents: readonly (readonly [directory: string, names: RegExp])[] = [
   [temporaryDirectory, /^\d+$/],
@@ -18,8 +18,8 @@ const ownContents: readonly (readonly [directory: string, names: RegExp])[] = [
 /**
  * Refuses a root whose internal directories contain foreign files.
  *
- * @param isStore Whether the root has a `_meta.json`. Without one, every file in those directories is
- * foreign.
+ * @param isStore Whether the root has a `_meta.json`. Without one, every file in those directories
+ *   is foreign.
  * @throws BackendError `conflict`.
  */
 export async function refuseForeignContents(tree: DurableTree, isStore: boolean): Promise<void> {

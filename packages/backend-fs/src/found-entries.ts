@@ -1,6 +1,6 @@
 /**
- * Converts a loaded tree to the SDK's `LoadedStore`: valid entries, and corrupt ones with what their paths
- * reveal.
+ * Converts a loaded tree to the SDK's `LoadedStore`: valid entries, and corrupt ones with what
+ * their paths reveal.
  */
 
 import { join } from "node:path";
@@ -59,8 +59,8 @@ function duplicateEntry(root: string, files: readonly FoundFile[]): DamagedEntry
 }
 
 /**
- * Separates files that are the only copy of a resource from duplicates. A resource has one canonical path, so
- * every duplicate group includes a stray file.
+ * Separates files that are the only copy of a resource from duplicates. A resource has one
+ * canonical path, so every duplicate group includes a stray file.
  */
 function separateDuplicates(files: readonly FoundFile[]): {
   readonly single: readonly FoundFile[];

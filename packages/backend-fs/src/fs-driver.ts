@@ -55,7 +55,8 @@ export interface FsDriverParts {
 }
 
 /**
- * The driver holds the root's lock from before the first read until close, so only one handle ever writes.
+ * The driver holds the root's lock from before the first read until close, so only one handle ever
+ * writes.
  */
 export class FsDriver implements Driver {
   readonly #tree: DurableTree;
@@ -158,7 +159,10 @@ export class FsDriver implements Driver {
     return this.#tracked(this.#replaceAll(entries));
   }
 
-  /** If a write is still in flight, keeps the lock until it ends, even though no caller waits for it. */
+  /**
+   * If a write is still in flight, keeps the lock until it ends, even though no caller waits for
+   * it.
+   */
   async close(): Promise<void> {
     if (this.#inFlight.size === 0) await this.#release();
     else void Promise.allSettled(this.#inFlight).then(() => this.#release());
@@ -203,7 +207,8 @@ export class FsDriver implements Driver {
     try {
       await this.#commit({ put: { path: target, bytes: envelope, modified }, removes: others });
     } catch (error) {
-      // The file may have been written. Index it, so that it is read again and a restore removes it.
+      // The file may have been written. Index it, so that it is read again and a restore removes
+      // it.
       if (!BackendError.is(error) || error.outcome !== "none") this.index.setFound(target, ref);
       throw error;
     }
@@ -211,7 +216,10 @@ export class FsDriver implements Driver {
     for (const path of others) this.index.delete(path);
   }
 
-  /** A change to several files cannot be one journal record, so drain the journal and commit it directly. */
+  /**
+   * A change to several files cannot be one journal record, so drain the journal and commit it
+   * directly.
+   */
   #commit(change: Change): Promise<void> {
     const files = change.removes.length + (change.put === undefined ? 0 : 1);
     if (this.#journal === undefined) return this.#tree.commit(change);
@@ -220,7 +228,8 @@ export class FsDriver implements Driver {
   }
 
   /**
-   * Frees a resource's canonical path for writing. Returns its other copies, to be removed after the write.
+   * Frees a resource's canonical path for writing. Returns its other copies, to be removed after
+   * the write.
    */
   async #freeCanonicalPath(ref: ResourceRef, target: string): Promise<readonly string[]> {
     if (this.index.holdsAnother(target, ref)) {
@@ -235,8 +244,8 @@ export class FsDriver implements Driver {
   }
 
   /**
-   * Moves a resource's only file to its canonical path. Writing a new file first could leave two conflicting
-   * copies after a crash.
+   * Moves a resource's only file to its canonical path. Writing a new file first could leave two
+   * conflicting copies after a crash.
    */
   async #moveToCanonicalPath(ref: ResourceRef, target: string): Promise<void> {
     const [stray, ...more] = this.index.pathsOf(ref);
@@ -261,9 +270,9 @@ export class FsDriver implements Driver {
   }
 
   /**
-   * Fsyncs all directories on the first load. A previous process may have renamed or removed files without
-   * syncing, and state that this store has served must not revert after a power loss. Later external changes
-   * are handled by each write.
+   * Fsyncs all directories on the first load. A previous process may have renamed or removed files
+   * without syncing, and state that this store has served must not revert after a power loss. Later
+   * external changes are handled by each write.
    */
   async #syncListed(directories: Iterable<string>): Promise<void> {
     if (this.#isListed) return;
@@ -282,15 +291,16 @@ export class FsDriver implements Driver {
     const { ref } = entry;
     for (const path of this.index.pathsOf(ref)) {
       if (!this.index.isFound(path)) continue;
-      // Mark it before the fsync, so that an external change in the meantime marks it unconfirmed again.
+      // Mark it before the fsync, so that an external change in the meantime marks it unconfirmed
+      // again.
       this.index.confirm(path);
       try {
         await this.#fsyncQueue.add(path);
       } catch (error) {
         if (this.index.holds(path, ref)) this.index.setFound(path, ref);
         if (!BackendError.is(error) || errnoOf(error.cause) !== "ENOENT") throw error;
-        // Another process removed the file, so rewrite it. Its mtime did not come from our clock: do not
-        // reserve it.
+        // Another process removed the file, so rewrite it. Its mtime did not come from our clock:
+        // do not reserve it.
         return this.#write(entry, timeOf(entry.revision));
       }
     }

@@ -7,7 +7,10 @@ import { errnoOf } from "./errno.ts";
 
 export { fsError };
 
-/** Whether the process ran out of file descriptors or memory, which says nothing about the file itself. */
+/**
+ * Whether the process ran out of file descriptors or memory, which says nothing about the file
+ * itself.
+ */
 export function isResourceExhaustion(error: unknown): boolean {
   return ["EMFILE", "ENFILE", "ENOMEM"].includes(errnoOf(error) ?? "");
 }

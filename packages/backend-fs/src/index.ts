@@ -23,13 +23,13 @@ export { type FsReadOnlyOptions, openFsReadOnly } from "./open-read-only.ts";
 export { plugin } from "./plugin.ts";
 
 /**
- * Opens or creates the store in a directory. Only one handle can have it open, across all processes, until
- * that handle is closed or its process exits.
+ * Opens or creates the store in a directory. Only one handle can have it open, across all
+ * processes, until that handle is closed or its process exits.
  *
- * @throws BackendError `locked` if the store is open elsewhere; `corrupt` for a corrupt `_meta.json`, journal
- * or restore; `unsupported` for another format version or an unsuitable filesystem; `conflict` for another
- * face's store or a foreign file in the way; `profile_invalid`, `profile_mismatch`, `permission_denied` or
- * `no_space`.
+ * @throws BackendError `locked` if the store is open elsewhere; `corrupt` for a corrupt
+ *   `_meta.json`, journal or restore; `unsupported` for another format version or an unsuitable
+ *   filesystem; `conflict` for another face's store or a foreign file in the way;
+ *   `profile_invalid`, `profile_mismatch`, `permission_denied` or `no_space`.
  * @throws TypeError for an invalid option.
  *
  * @example

@@ -5,10 +5,15 @@ import { envelopeExtension } from "./layout.ts";
 /** Holds temporary files. It is cleared when the store is opened. */
 export const temporaryDirectory = "_tmp";
 
-/** Holds a restore in progress: numbered staged files, and `intent.json` once the restore is committed. */
+/**
+ * Holds a restore in progress: numbered staged files, and `intent.json` once the restore is
+ * committed.
+ */
 export const restoreDirectory = "_restore";
 
-/** Holds the journal segments `1`, `2` and so on. It is removed on close if all files were written. */
+/**
+ * Holds the journal segments `1`, `2` and so on. It is removed on close if all files were written.
+ */
 export const journalDirectory = "_journal";
 
 const ownDirectories: ReadonlySet<string> = new Set([

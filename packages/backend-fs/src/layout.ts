@@ -61,7 +61,9 @@ export class Layout {
     return this.possiblePaths(ref).includes(path) && !contradicts(this.knownReference(path), ref);
   }
 
-  /** Whether a path can belong only to this reference: it is canonical, or determines every field. */
+  /**
+   * Whether a path can belong only to this reference: it is canonical, or determines every field.
+   */
   isPlaceOf(path: string, ref: ResourceRef): boolean {
     if (path === this.pathOf(ref)) return true;
     const known = this.knownReference(path);
@@ -81,8 +83,8 @@ export class Layout {
 }
 
 /**
- * The canonical path of a resource, relative to the root. No two references share a path. Every segment is
- * ASCII, so paths stay distinct on filesystems that normalise Unicode.
+ * The canonical path of a resource, relative to the root. No two references share a path. Every
+ * segment is ASCII, so paths stay distinct on filesystems that normalise Unicode.
  *
  * @example
  * storePath({ kind: "Pod", name: "nginx", namespace: "default" }); // "Pod/default/nginx.envelope"
@@ -102,7 +104,8 @@ function storeDirectory({ kind, namespace }: ResourceRef): string {
 }
 
 /**
- * Caches the last directory, because bulk operations visit many resources of one kind and namespace in a row.
+ * Caches the last directory, because bulk operations visit many resources of one kind and namespace
+ * in a row.
  */
 let latest: { kind: string; namespace: string | undefined; directory: string } = {
   kind: "",
@@ -111,8 +114,9 @@ let latest: { kind: string; namespace: string | undefined; directory: string } =
 };
 
 /**
- * Every path at which a resource may be stored: the canonical one, and the Rust implementation's, which does
- * not encode names. There, a `/` in a name creates directories and an empty namespace disappears.
+ * Every path at which a resource may be stored: the canonical one, and the Rust implementation's,
+ * which does not encode names. There, a `/` in a name creates directories and an empty namespace
+ * disappears.
  */
 export function possiblePaths(ref: ResourceRef): readonly string[] {
   const verbatim = `${ref.kind}/${ref.namespace ?? clusterDirectory}/${ref.name}${envelopeExtension}`;
@@ -125,9 +129,9 @@ function contradicts(known: DamagedEntry["known"], ref: ResourceRef): boolean {
 }
 
 /**
- * The fields of a reference that a path determines; ambiguous fields are omitted. Extra directory levels are
- * read as slashes in the name. They could also be slashes in the namespace, but that does not occur in
- * practice.
+ * The fields of a reference that a path determines; ambiguous fields are omitted. Extra directory
+ * levels are read as slashes in the name. They could also be slashes in the namespace, but that
+ * does not occur in practice.
  */
 export function knownReference(path: string): DamagedEntry["known"] {
   const [kind, namespace, ...rest] = path.slice(0, -envelopeExtension.length).split("/");
@@ -147,9 +151,10 @@ export function knownReference(path: string): DamagedEntry["known"] {
 const plainText = /^[A-Za-z0-9][A-Za-z0-9._:@-]*$/;
 
 /**
- * Encodes one field of a reference as a path segment. Letters, digits and `._:@-` are kept, except for
- * leading punctuation and a trailing dot; every other UTF-8 byte becomes `%XX`. A result longer than `limit`
- * is replaced by `%-` and the SHA-256 of the text in hex, which cannot collide with an encoded name.
+ * Encodes one field of a reference as a path segment. Letters, digits and `._:@-` are kept, except
+ * for leading punctuation and a trailing dot; every other UTF-8 byte becomes `%XX`. A result longer
+ * than `limit` is replaced by `%-` and the SHA-256 of the text in hex, which cannot collide with an
+ * encoded name.
  *
  * @param text Non-empty, well-formed Unicode.
  */
@@ -182,7 +187,8 @@ function percentEncode(text: string): string {
 }
 
 /**
- * Decodes a segment. Returns undefined for a hash, or for anything that `encodeSegment` would not produce.
+ * Decodes a segment. Returns undefined for a hash, or for anything that `encodeSegment` would not
+ * produce.
  */
 export function decodeSegment(segment: string): string | undefined {
   let text: string;
@@ -194,7 +200,10 @@ export function decodeSegment(segment: string): string | undefined {
   return text !== "" && encodeSegment(text) === segment ? text : undefined;
 }
 
-/** Decodes a segment, or returns undefined if the canonical and the Rust layout would read it differently. */
+/**
+ * Decodes a segment, or returns undefined if the canonical and the Rust layout would read it
+ * differently.
+ */
 function unambiguousText(segment: string): string | undefined {
   if (segment.startsWith("%-")) return undefined;
   const text = decodeSegment(segment);

@@ -59,7 +59,10 @@ interface LoadObservers {
   readonly onListed?: (directories: Iterable<string>) => Promise<void>;
   /** Called once all files are listed, after every 1,000 files read, and at the end. */
   readonly onProgress?: ((progress: OpenProgress) => void) | undefined;
-  /** Called for each resource as it is read, which spreads the caller's work over many event loop turns. */
+  /**
+   * Called for each resource as it is read, which spreads the caller's work over many event loop
+   * turns.
+   */
   readonly onFile?: (file: FoundFile) => void;
 }
 
@@ -76,7 +79,9 @@ const listedSkips = 100;
 /** A payload encoded as a CBOR array of integers takes up to two bytes for each byte. */
 export const maxFileBytes: number = 2 * defaultCapabilities.maxBodyBytes + 64 * 1024;
 const progressStep = 1_000;
-/** The number of files in one read request. It balances message overhead against event loop stalls. */
+/**
+ * The number of files in one read request. It balances message overhead against event loop stalls.
+ */
 const filesPerRequest = 256;
 /** With a cold page cache, reads wait for the disk, which serves four concurrent requests well. */
 const requestsAtOnce = 4;
@@ -84,9 +89,9 @@ const requestsAtOnce = 4;
 const filesPerThread = 50_000;
 
 /**
- * Reads a tree without modifying it or following symbolic links. Top-level names that start with `.` are
- * skipped. Those that start with `_` are read, because the Rust implementation does not encode such kinds.
- * Files above {@link maxFileBytes} are reported as corrupt without being read.
+ * Reads a tree without modifying it or following symbolic links. Top-level names that start with
+ * `.` are skipped. Those that start with `_` are read, because the Rust implementation does not
+ * encode such kinds. Files above {@link maxFileBytes} are reported as corrupt without being read.
  */
 export async function loadTree(
   root: string,
@@ -160,8 +165,8 @@ function foundFile(path: string, { bytes, modified, checksum, problem }: Unpacke
 }
 
 /**
- * Whether an unreadable file counts as foreign instead of corrupt. No layout stores resources directly in the
- * root, and macOS adds `._name` files when it copies to other filesystems.
+ * Whether an unreadable file counts as foreign instead of corrupt. No layout stores resources
+ * directly in the root, and macOS adds `._name` files when it copies to other filesystems.
  */
 export function isForeignIfUnreadable(path: string): boolean {
   return !path.includes("/") || posix.basename(path).startsWith("._");

@@ -25,8 +25,8 @@ export interface StoreMeta {
 /**
  * Reads the metadata file, or returns undefined if there is none.
  *
- * @throws BackendError `corrupt` if it is invalid, `unsupported` for another format version, or `conflict` if
- * it is not a regular file.
+ * @throws BackendError `corrupt` if it is invalid, `unsupported` for another format version, or
+ *   `conflict` if it is not a regular file.
  */
 export async function readMeta(root: string): Promise<StoreMeta | undefined> {
   const path = join(root, metaFile);
@@ -43,8 +43,8 @@ export async function readMeta(root: string): Promise<StoreMeta | undefined> {
 }
 
 /**
- * Checks at open that the file's mtime can be set, which every write needs, by setting it to its current
- * value.
+ * Checks at open that the file's mtime can be set, which every write needs, by setting it to its
+ * current value.
  *
  * @throws BackendError `permission_denied` if the file belongs to another user.
  */

@@ -1,6 +1,7 @@
 /**
- * Permission bits for everything that the store creates. Resources include Secrets, and the root may be an
- * existing world-readable directory, so other users get no access. The umask decides what the group gets.
+ * Permission bits for everything that the store creates. Resources include Secrets, and the root
+ * may be an existing world-readable directory, so other users get no access. The umask decides what
+ * the group gets.
  */
 
 /** The mode of new files, before the umask. */

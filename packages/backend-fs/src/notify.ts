@@ -1,8 +1,8 @@
 /** Calls user callbacks without letting them affect the store. */
 
 /**
- * Calls an observer synchronously with a copy of the value. If it throws or its promise rejects, emits a
- * process warning.
+ * Calls an observer synchronously with a copy of the value. If it throws or its promise rejects,
+ * emits a process warning.
  *
  * @param what Names the observer in the warning, such as `onOpen of the store /srv/store`.
  */

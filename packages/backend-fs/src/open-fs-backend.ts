@@ -21,8 +21,9 @@ const durabilities: readonly PromisedDurability[] = ["power-loss", "process"];
 const details: BackendErrorDetails = { backend: name, verb: "open" };
 
 /**
- * The capabilities with external writers. Filesystems have no compare-and-swap, so a precondition would race
- * with those writers. Reads may also miss an external write that has not been scanned yet.
+ * The capabilities with external writers. Filesystems have no compare-and-swap, so a precondition
+ * would race with those writers. Reads may also miss an external write that has not been scanned
+ * yet.
  */
 const externalCapabilities = {
   externalWrites: true,
@@ -40,7 +41,9 @@ function rescanMsOf(externalWrites: FsBackendOptions["externalWrites"]): number 
   return externalWrites === true ? defaultRescanMs : (externalWrites.rescanMs ?? defaultRescanMs);
 }
 
-/** Whether Node's permission model has disabled an API entirely, regardless of the granted paths. */
+/**
+ * Whether Node's permission model has disabled an API entirely, regardless of the granted paths.
+ */
 function isDisabledByPermissionModel(error: unknown): boolean {
   if (typeof error !== "object" || error === null) return false;
   const { message, cause } = error as Partial<Error>;

@@ -6,6 +6,9 @@ export interface OpenProgress {
   readonly found: number;
   /** The number of files read so far. */
   readonly read: number;
-  /** The number of journal changes left to replay. Present only during the replay, which precedes reading. */
+  /**
+   * The number of journal changes left to replay. Present only during the replay, which precedes
+   * reading.
+   */
   readonly replaying?: number;
 }

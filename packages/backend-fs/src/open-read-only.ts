@@ -1,4 +1,6 @@
-/** Opens a root read-only. Nothing is locked, written or probed, so the store may be open elsewhere. */
+/**
+ * Opens a root read-only. Nothing is locked, written or probed, so the store may be open elsewhere.
+ */
 
 import { access, readdir, realpath } from "node:fs/promises";
 import { join, resolve } from "node:path";
@@ -28,8 +30,8 @@ export interface FsReadOnlyOptions {
   /** The store's directory. */
   readonly root: string;
   /**
-   * The namespace for namespaced Kubernetes kinds when a manifest or reference has none. Default: no
-   * namespace.
+   * The namespace for namespaced Kubernetes kinds when a manifest or reference has none. Default:
+   * no namespace.
    */
   readonly defaultNamespace?: string;
   /** Format adapters in addition to the SDK's own. */
@@ -41,14 +43,16 @@ export interface FsReadOnlyOptions {
 const name = "filesystem-read-only";
 
 /**
- * Loads a store for `get`, `list` and `snapshot`; every other verb is `unsupported`. It needs only read
- * permission, and does not see later writes. If another process writes during the load, each resource is
- * complete, but they may not all be from the same instant.
+ * Loads a store for `get`, `list` and `snapshot`; every other verb is `unsupported`. It needs only
+ * read permission, and does not see later writes. If another process writes during the load, each
+ * resource is complete, but they may not all be from the same instant.
  *
- * `diagnostics().restoreUnderWay` reports a committed but unfinished restore, and `journalUnderWay` reports
- * journaled writes that may not be in their files yet. The next `createFsBackend` finishes both.
+ * `diagnostics().restoreUnderWay` reports a committed but unfinished restore, and `journalUnderWay`
+ * reports journaled writes that may not be in their files yet. The next `createFsBackend` finishes
+ * both.
  *
- * @throws BackendError `not_found` if there is no store, `corrupt`, `unsupported` or `permission_denied`.
+ * @throws BackendError `not_found` if there is no store, `corrupt`, `unsupported` or
+ *   `permission_denied`.
  *
  * @example
  * await using store = await openFsReadOnly({ root: "/var/lib/engenho" });

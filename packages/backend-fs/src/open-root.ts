@@ -1,4 +1,6 @@
-/** Prepares a root for use: creates and locks it, checks `_meta.json`, and recovers from a crash. */
+/**
+ * Prepares a root for use: creates and locks it, checks `_meta.json`, and recovers from a crash.
+ */
 
 import { lstat, realpath } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
@@ -32,7 +34,8 @@ export interface RootOptions {
   /** The path of a profile that the filesystem must match. */
   readonly profile?: string | undefined;
   /**
-   * The face name to require in `_meta.json`, or to write to a new one. Default for a new root: `engenho`.
+   * The face name to require in `_meta.json`, or to write to a new one. Default for a new root:
+   * `engenho`.
    */
   readonly faceName?: string | undefined;
   /** Whether writes are acknowledged by a journal. */
@@ -76,7 +79,8 @@ export async function openRoot(
     const layout = await layoutToWrite(location, platform.evidence.storePath);
     const meta = present ?? { faceName: faceName ?? defaultFaceName };
     if (present === undefined) {
-      // Fsync `_meta.json` even with durability "process": a torn one would keep the whole root from opening.
+      // Fsync `_meta.json` even with durability "process": a torn one would keep the whole root
+      // from opening.
       const making =
         syncs || !supportsFsync(platform) ? tree : new DurableTree(location, disk, true);
       try {
@@ -115,8 +119,8 @@ export async function openRoot(
 }
 
 /**
- * Whether the filesystem supports fsync. If it does, recovery fsyncs even with durability "process", because
- * the recovered writes were acknowledged as safe from power loss.
+ * Whether the filesystem supports fsync. If it does, recovery fsyncs even with durability
+ * "process", because the recovered writes were acknowledged as safe from power loss.
  */
 function supportsFsync({ evidence: { storePath } }: PlatformFindings): boolean {
   return storePath.fileSync === "accepted" && storePath.directorySync === "accepted";

@@ -26,10 +26,14 @@ interface Directory {
 
 const scratchPrefix = ".engenho-scratch-";
 
-/** The suite opens thousands of small stores, and starting their threads would take most of a run. */
+/**
+ * The suite opens thousands of small stores, and starting their threads would take most of a run.
+ */
 const scratchDisk: Disk = { ...disk, makeRunner: lateThreadRunner };
 
-/** Opens a directory by its path, or by `dir:PATH` with the parameters `durability` and `journal`. */
+/**
+ * Opens a directory by its path, or by `dir:PATH` with the parameters `durability` and `journal`.
+ */
 export const plugin: BackendPlugin = {
   version: 1,
   help: [
@@ -91,7 +95,10 @@ function parseDirectory(address: string, base: string): Directory {
   return { root: resolve(base, path), settings: parameters };
 }
 
-/** Resolves symbolic links and letter case, so that two paths to one directory have one key, also before the directory exists. */
+/**
+ * Resolves symbolic links and letter case, so that two paths to one directory have one key, also
+ * before the directory exists.
+ */
 function canonicalPath(path: string): string {
   const existing = nearestExisting(path);
   return join(realpathSync.native(existing), relative(existing, path));

@@ -16,8 +16,8 @@ export interface FileContent {
  * Reads a file.
  *
  * @param limit The maximum size in bytes.
- * @throws BackendError `conflict` if it is not a regular file, or `too_large` above the limit. Otherwise the
- * system error, such as ELOOP for a symbolic link.
+ * @throws BackendError `conflict` if it is not a regular file, or `too_large` above the limit.
+ *   Otherwise the system error, such as ELOOP for a symbolic link.
  */
 export async function readRegularFile(path: string, limit: number): Promise<FileContent> {
   // Windows has no O_NOFOLLOW.

@@ -1,4 +1,7 @@
-/** Atomic restore: stage the new files, commit by renaming an intent file, then roll forward idempotently. */
+/**
+ * Atomic restore: stage the new files, commit by renaming an intent file, then roll forward
+ * idempotently.
+ */
 
 import { access, constants } from "node:fs/promises";
 import { join, posix } from "node:path";
@@ -27,11 +30,12 @@ export interface RestoreIntent {
 }
 
 /**
- * Atomically replaces the store's files with `files`. After a crash, the next open sees the old or the new
- * state.
+ * Atomically replaces the store's files with `files`. After a crash, the next open sees the old or
+ * the new state.
  *
  * @param managed The paths of all files that belong to the store now. Other files are not touched.
- * @throws BackendError if nothing was changed, or StoreFailedError if the restore was already committed.
+ * @throws BackendError if nothing was changed, or StoreFailedError if the restore was already
+ *   committed.
  */
 export async function replaceTree(
   tree: DurableTree,
@@ -44,7 +48,8 @@ export async function replaceTree(
   const intent: RestoreIntent = { version: intentVersion, put, remove };
   await checkTargets(tree, intent);
   try {
-    // Create directories before the commit, so that a full disk fails the restore and not the store.
+    // Create directories before the commit, so that a full disk fails the restore and not the
+    // store.
     await tree.makeParents(put);
     await stage(tree, files, intent);
     await commit(tree);
@@ -66,8 +71,8 @@ export async function recoverRestore(tree: DurableTree): Promise<void> {
   const intent = await readIntent(tree);
   if (intent === undefined) return tree.removeDirectory(restoreDirectory);
   try {
-    // The previous process may have crashed before the intent was durable. Losing it now would leave half a
-    // restore.
+    // The previous process may have crashed before the intent was durable. Losing it now would
+    // leave half a restore.
     await tree.syncDirectories([restoreDirectory, "."]);
     await rollForward(tree, intent);
   } catch (error) {
@@ -88,7 +93,10 @@ export async function refusedRestore(
   }
 }
 
-/** Explains that the restore resumes once the error is fixed. `corrupt` errors carry their own advice. */
+/**
+ * Explains that the restore resumes once the error is fixed. `corrupt` errors carry their own
+ * advice.
+ */
 function withAdvice<T>(tree: DurableTree, error: T): T | BackendError {
   if (!BackendError.is(error) || error.code === "corrupt") return error;
   const { code, reason, outcome, cause } = error;
@@ -159,7 +167,10 @@ async function commit(tree: DurableTree): Promise<void> {
   await tree.moveFile(uncommittedIntentFile, intentFile);
 }
 
-/** Carries out the intent. It is idempotent: a missing staged file has already been moved into place. */
+/**
+ * Carries out the intent. It is idempotent: a missing staged file has already been moved into
+ * place.
+ */
 async function rollForward(tree: DurableTree, intent: RestoreIntent): Promise<void> {
   await tree.makeParents(intent.put);
   const touched = new Set<string>();
@@ -176,7 +187,9 @@ async function rollForward(tree: DurableTree, intent: RestoreIntent): Promise<vo
   await discardStaged(tree);
 }
 
-/** Staged files without an intent are garbage. If removing them fails, the next open tries again. */
+/**
+ * Staged files without an intent are garbage. If removing them fails, the next open tries again.
+ */
 async function discardStaged(tree: DurableTree): Promise<void> {
   await tree.removeDirectory(restoreDirectory).catch(() => undefined);
 }

@@ -1,4 +1,6 @@
-/** Revisions are unique file mtimes, so they are stored with the files and need no separate index. */
+/**
+ * Revisions are unique file mtimes, so they are stored with the files and need no separate index.
+ */
 
 import { crc32 } from "node:zlib";
 import type { Position, PositionSource, Revision } from "@engenho/sdk";
@@ -7,21 +9,21 @@ import { latestTime, storableTime } from "./file-operations.ts";
 import { metaFile } from "./meta-file.ts";
 
 /**
- * How far ahead timestamps are reserved, in microseconds. The mtime of `_meta.json` is never earlier than a
- * used timestamp, so none is reused after a crash or after the clock is set back.
+ * How far ahead timestamps are reserved, in microseconds. The mtime of `_meta.json` is never
+ * earlier than a used timestamp, so none is reused after a crash or after the clock is set back.
  */
 const reserve = 10_000_000;
 
 /**
- * The last part of a reservation is kept for watch positions: each write in flight may use one beyond its
- * mtime.
+ * The last part of a reservation is kept for watch positions: each write in flight may use one
+ * beyond its mtime.
  */
 const positionRoom = 10_000;
 
 /**
- * How far in the future a file's mtime may be and still advance the clock, in microseconds. One day covers a
- * clock that was set back by hours. A later mtime is bogus and must not push all new revisions that far
- * ahead.
+ * How far in the future a file's mtime may be and still advance the clock, in microseconds. One day
+ * covers a clock that was set back by hours. A later mtime is bogus and must not push all new
+ * revisions that far ahead.
  */
 const ahead = 86_400_000_000;
 
@@ -29,8 +31,8 @@ const ahead = 86_400_000_000;
  * Computes a file's revision.
  *
  * @param modified Its mtime in microseconds since 1970.
- * @param content Its content, or the CRC-32 of it. This distinguishes versions when a tool gives every file
- * the same mtime, as nix, ostree and `tar --mtime` do.
+ * @param content Its content, or the CRC-32 of it. This distinguishes versions when a tool gives
+ *   every file the same mtime, as nix, ostree and `tar --mtime` do.
  */
 export function revisionOf(modified: number, content: Uint8Array | number): Revision {
   const checksum = typeof content === "number" ? content : crc32(content);
@@ -51,7 +53,8 @@ export class RevisionClock {
   #reserving: Promise<void> | undefined;
 
   /**
-   * A resource's position is its mtime. Writes can finish out of order, so an event's position may be higher.
+   * A resource's position is its mtime. Writes can finish out of order, so an event's position may
+   * be higher.
    */
   readonly positions: PositionSource = {
     of: (revision) => {
@@ -93,16 +96,22 @@ export class RevisionClock {
     return this.#last;
   }
 
-  /** Whether the durable reservation covers this timestamp with at least half of the reserve to spare. */
+  /**
+   * Whether the durable reservation covers this timestamp with at least half of the reserve to
+   * spare.
+   */
   isReserved(timestamp: number): boolean {
     return timestamp <= this.#reserved - reserve / 2;
   }
 
-  /** Resolves when the durable reservation covers this timestamp, so that no later process can reuse it. */
+  /**
+   * Resolves when the durable reservation covers this timestamp, so that no later process can reuse
+   * it.
+   */
   async ensureReserved(timestamp: number): Promise<void> {
     while (timestamp > this.#reserved - positionRoom) await this.#reserve(timestamp);
-    // Renew early, because a busy thread pool can delay it for seconds. On failure, the write that needs it
-    // retries.
+    // Renew early, because a busy thread pool can delay it for seconds. On failure, the write that
+    // needs it retries.
     if (!this.isReserved(timestamp)) this.#reserve(timestamp).catch(() => undefined);
   }
 

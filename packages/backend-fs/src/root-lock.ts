@@ -1,4 +1,7 @@
-/** One process per root: a kernel lock on `{root}/_lock`, which is released however the process ends. */
+/**
+ * One process per root: a kernel lock on `{root}/_lock`, which is released however the process
+ * ends.
+ */
 
 import { close, constants, fchown, fstat, ftruncate, lstat, open, read, write } from "node:fs";
 import { join } from "node:path";
@@ -11,15 +14,16 @@ import { fsError } from "./fs-error.ts";
 import { fileMode } from "./modes.ts";
 
 /**
- * The lock file. It is never removed, because a second process could then lock a new file of the same name.
+ * The lock file. It is never removed, because a second process could then lock a new file of the
+ * same name.
  */
 export const lockFile = "_lock";
 
 /** A lock held on a root. */
 export interface RootLock {
   /**
-   * Also locks another file of the store, which keeps a second handle out even if `_lock` is moved away. A
-   * file that this user cannot write cannot be locked, and is skipped.
+   * Also locks another file of the store, which keeps a second handle out even if `_lock` is moved
+   * away. A file that this user cannot write cannot be locked, and is skipped.
    *
    * @throws BackendError `locked` if another handle holds the file, or if our `_lock` was replaced.
    */
@@ -44,7 +48,8 @@ const closeFile = promisify(close);
 /**
  * Locks a root exclusively, also against other handles in this process.
  *
- * @throws BackendError `locked` if it is already locked, or `conflict` if `_lock` is not a regular file.
+ * @throws BackendError `locked` if it is already locked, or `conflict` if `_lock` is not a regular
+ *   file.
  */
 export async function lockRoot(root: string): Promise<RootLock> {
   const path = join(root, lockFile);
@@ -92,8 +97,8 @@ async function openOrMake(path: string, root: string): Promise<number> {
 }
 
 /**
- * When running as root, gives the lock file to the directory's owner, who could not open the store otherwise.
- * A failure is ignored, because the lock still works.
+ * When running as root, gives the lock file to the directory's owner, who could not open the store
+ * otherwise. A failure is ignored, because the lock still works.
  */
 async function giveToOwner(descriptor: number, root: string): Promise<void> {
   if (process.geteuid?.() !== 0) return;
@@ -154,7 +159,10 @@ function tryLockFile(descriptor: number, path: string): boolean {
   }
 }
 
-/** Checks that the locked file is still the one at `path`. Otherwise the lock excludes no other process. */
+/**
+ * Checks that the locked file is still the one at `path`. Otherwise the lock excludes no other
+ * process.
+ */
 async function assertStillNamed(descriptor: number, path: string): Promise<void> {
   const opened = await promisify(fstat)(descriptor, { bigint: true });
   const named = await promisify(lstat)(path, { bigint: true }).catch((error: unknown) => {
@@ -177,8 +185,8 @@ async function readHolder(descriptor: number): Promise<string | undefined> {
 }
 
 /**
- * Describes the holder. A matching pid alone does not mean this process: containers reuse pids and threads
- * share them.
+ * Describes the holder. A matching pid alone does not mean this process: containers reuse pids and
+ * threads share them.
  */
 function describeHolder(identity: string, holder: string | undefined): string {
   if ([...heldHere].some((held) => held.identity === identity))
@@ -188,7 +196,9 @@ function describeHolder(identity: string, holder: string | undefined): string {
   return `another thread or container that also has pid ${holder}`;
 }
 
-/** Records our pid for {@link readHolder}. Failures are ignored, because the lock works without it. */
+/**
+ * Records our pid for {@link readHolder}. Failures are ignored, because the lock works without it.
+ */
 async function writeHolder(descriptor: number): Promise<void> {
   try {
     const found = await readStart(descriptor);

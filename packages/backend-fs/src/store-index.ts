@@ -9,7 +9,9 @@ const damaged = Symbol("damaged");
 /** Files can be at paths other than the canonical one if another implementation wrote the tree. */
 export class StoreIndex {
   readonly layout: Layout;
-  /** Files at their canonical path that this store wrote or fsynced. The path implies the reference. */
+  /**
+   * Files at their canonical path that this store wrote or fsynced. The path implies the reference.
+   */
   #canonical = new Set<string>();
   /** Files at their canonical path that were only found on disk, and may not be durable. */
   #canonicalUnsynced = new Set<string>();
@@ -71,7 +73,8 @@ export class StoreIndex {
   }
 
   /**
-   * Whether a file may not be durable. This is always true of stray files, which move when they are written.
+   * Whether a file may not be durable. This is always true of stray files, which move when they are
+   * written.
    */
   isFound(path: string): boolean {
     return this.#canonicalUnsynced.has(path) || this.#elsewhere.has(path);

@@ -54,7 +54,9 @@ const tasks: Readonly<Record<string, (backend: StoreBackend) => Promise<void>>> 
   },
 };
 
-/** Waits for a line of input, runs the scripted writes, and logs the result of each step to a file. */
+/**
+ * Waits for a line of input, runs the scripted writes, and logs the result of each step to a file.
+ */
 async function script(root: string, journal: boolean): Promise<void> {
   const snapshot = readFileSync(snapshotFile(root));
   const backend = await createFsBackend({ root, journal });
@@ -87,7 +89,9 @@ async function script(root: string, journal: boolean): Promise<void> {
   process.exit();
 }
 
-/** For each line of input, tries to open the root and prints the result. The next line closes it. */
+/**
+ * For each line of input, tries to open the root and prints the result. The next line closes it.
+ */
 async function race(root: string): Promise<void> {
   let backend: StoreBackend | undefined;
   console.log("ready");

@@ -86,7 +86,8 @@ describe.each(["before it is opened", "after it was opened"])(
   "a directory that another process removes %s",
   (when) => {
     /**
-     * Removes the directory `b` a number of times just when it is needed, and records creations and fsyncs.
+     * Removes the directory `b` a number of times just when it is needed, and records creations and
+     * fsyncs.
      */
     function removing(times: number, order: string[] = []) {
       return (operations: FileOperations): Partial<FileOperations> => {

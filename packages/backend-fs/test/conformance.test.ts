@@ -1,6 +1,6 @@
 /**
- * Runs the conformance suite on a directory: on a recorded disk, with a journal, with threads, and with
- * external writers.
+ * Runs the conformance suite on a directory: on a recorded disk, with a journal, with threads, and
+ * with external writers.
  */
 
 import { join } from "node:path";
@@ -14,19 +14,22 @@ const seed = Number(process.env["SEED"]);
 const isSoak = process.env["SOAK"] === "true";
 
 /**
- * Opening, closing, ordering, buffers and positions. Other core requirements do not depend on the write path.
+ * Opening, closing, ordering, buffers and positions. Other core requirements do not depend on the
+ * write path.
  */
 const ofCore = /^CORE-(0[05]|04[78]|079|1(?!01))/;
 
 /** Restores: alone, concurrent with writes, and after a crash. */
 const ofRestores = /^SNAP-0(0[45]|1[3-589]|24)/;
 
-/** Crashes and corruption, except the exhaustive crash points, which only the first subject exposes. */
+/**
+ * Crashes and corruption, except the exhaustive crash points, which only the first subject exposes.
+ */
 const ofDurability = /^DUR-0(?!08|09|10)/;
 
 /**
- * The first subject runs every requirement, and the others run those that their configuration affects. With
- * SOAK=true they run whole profiles.
+ * The first subject runs every requirement, and the others run those that their configuration
+ * affects. With SOAK=true they run whole profiles.
  */
 const of = (asked: readonly RegExp[], ...profiles: readonly Profile[]): object => ({
   seed,

@@ -1,4 +1,6 @@
-/** File operations that use no thread, so that they finish in the order in which they are called. */
+/**
+ * File operations that use no thread, so that they finish in the order in which they are called.
+ */
 
 import { lstatSync, unlinkSync } from "node:fs";
 import { setImmediate as nextTurn } from "node:timers/promises";
@@ -16,8 +18,8 @@ function inNextTurn<Args extends unknown[], Result>(
 }
 
 /**
- * Unlinks the target first, because ext4 flushes a file that is renamed over another. Nothing on this thread
- * can run between the two calls.
+ * Unlinks the target first, because ext4 flushes a file that is renamed over another. Nothing on
+ * this thread can run between the two calls.
  */
 const renameWithoutFlush: FileOperations["rename"] = (from, to) => {
   if ([to, from].every((path) => lstatSync(path, { throwIfNoEntry: false })?.isFile()))
@@ -25,7 +27,10 @@ const renameWithoutFlush: FileOperations["rename"] = (from, to) => {
   return blocking.rename(from, to);
 };
 
-/** Real file operations, except that fsync only yields. RecordedDisk decides what survives a power loss. */
+/**
+ * Real file operations, except that fsync only yields. RecordedDisk decides what survives a power
+ * loss.
+ */
 export const directOperations: FileOperations = {
   entryKind: inNextTurn(blocking.entryKind),
   identify: inNextTurn(blocking.identify),

@@ -21,8 +21,8 @@ export class DiskWithDeaths {
   }
 
   /**
-   * Opens the root and runs `use`, simulating a crash at the fault if one is given. Returns whether it
-   * crashed.
+   * Opens the root and runs `use`, simulating a crash at the fault if one is given. Returns whether
+   * it crashed.
    */
   async during(
     use: (backend: StoreBackend, arm: (fault: Fault) => void) => Promise<unknown>,
@@ -63,7 +63,9 @@ export class DiskWithDeaths {
     await rename(temporary.path, join(this.root, path));
   }
 
-  /** Returns a copy of the root as a power loss could leave it now. The seed decides what is lost. */
+  /**
+   * Returns a copy of the root as a power loss could leave it now. The seed decides what is lost.
+   */
   losePower(seed: number): string {
     const survivors = makeDirectory();
     this.#disk.losePower(survivors, seed);

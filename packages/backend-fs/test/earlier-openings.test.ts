@@ -1,4 +1,7 @@
-/** State that a previous process left unsynced must survive a power loss once this store has served it. */
+/**
+ * State that a previous process left unsynced must survive a power loss once this store has served
+ * it.
+ */
 
 import { existsSync, rmSync } from "node:fs";
 import { join, relative } from "node:path";

@@ -1,4 +1,6 @@
-/** The store works with fake timers that were installed before it was imported, and a frozen clock. */
+/**
+ * The store works with fake timers that were installed before it was imported, and a frozen clock.
+ */
 
 import { cpSync } from "node:fs";
 import { expect, test, vi } from "vitest";

@@ -1,5 +1,6 @@
 /**
- * Injects an error and a crash at every step of every write. No acknowledged write is lost or half applied.
+ * Injects an error and a crash at every step of every write. No acknowledged write is lost or half
+ * applied.
  */
 
 import { cpSync, mkdirSync, readdirSync, writeFileSync } from "node:fs";
@@ -122,7 +123,9 @@ async function* attempts(
   }
 }
 
-/** An acknowledged write must be present. An unacknowledged one is either fully present or absent. */
+/**
+ * An acknowledged write must be present. An unacknowledged one is either fully present or absent.
+ */
 function expectOldOrNew(found: string, { failure, states }: Attempt, about: string): void {
   expect(failure === undefined ? states.slice(1) : states, about).toContain(found);
 }
@@ -164,8 +167,8 @@ async function stateOnDisk(root: string): Promise<string> {
 }
 
 /**
- * Every scenario gets EIO, after which the store must check what happened. The other errors share one code
- * path.
+ * Every scenario gets EIO, after which the store must check what happened. The other errors share
+ * one code path.
  */
 function errorsOf(scenario: string): readonly (readonly [errno: string, code: string])[] {
   const meetsAll = process.env["SOAK"] === "true" || scenario === "apply over a resource";

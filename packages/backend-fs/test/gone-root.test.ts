@@ -1,4 +1,6 @@
-/** The root or one of the store's own files is moved, removed or replaced while the store is open. */
+/**
+ * The root or one of the store's own files is moved, removed or replaced while the store is open.
+ */
 
 import { execFileSync } from "node:child_process";
 import { cpSync, linkSync, mkdirSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";

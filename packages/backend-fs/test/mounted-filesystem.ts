@@ -1,4 +1,7 @@
-/** Mounts real filesystems for a test. Each is unmounted when the test ends or its process is killed. */
+/**
+ * Mounts real filesystems for a test. Each is unmounted when the test ends or its process is
+ * killed.
+ */
 
 import { execFile, spawn } from "node:child_process";
 import { mkdirSync, writeFileSync } from "node:fs";
@@ -18,7 +21,9 @@ const recipes = {
   /** Ignores case, lists every name in lower case, and refuses the names that Windows refuses. */
   ntfs: `truncate -s 1G $work/image; mkntfs --quiet --fast --force $work/image >/dev/null 2>&1
     lowntfs-3g -o ignore_case,windows_names,big_writes $work/image $mount`,
-  /** This one and the next can simulate a power loss, which discards everything that was not synced. */
+  /**
+   * This one and the next can simulate a power loss, which discards everything that was not synced.
+   */
   ext4: `xfs_io -V >/dev/null; truncate -s 64M $work/image; mkfs.ext4 -q $work/image
     device=$(losetup --find --show $work/image); mount -o commit=300 $device $mount`,
   xfs: `truncate -s 320M $work/image; mkfs.xfs -q $work/image
@@ -29,8 +34,8 @@ const recipes = {
 } as const;
 
 /**
- * Holds the mount until its input closes, which happens however our process ends. A busy mount is detached
- * once it is no longer in use (--lazy).
+ * Holds the mount until its input closes, which happens however our process ends. A busy mount is
+ * detached once it is no longer in use (--lazy).
  */
 const keeper = (recipe: string): string => `
   work=$1 mount=$1/mount device=

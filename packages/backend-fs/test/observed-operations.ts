@@ -15,8 +15,8 @@ export interface Step {
 type Place = number | keyof FileOperations;
 
 /**
- * A fault at one step, before the operation takes effect or (`isDone`) after it. With `errno` it fails once.
- * With `die` it and all later operations throw, and the later ones have no effect.
+ * A fault at one step, before the operation takes effect or (`isDone`) after it. With `errno` it
+ * fails once. With `die` it and all later operations throw, and the later ones have no effect.
  */
 export type Fault = { readonly at: Place; readonly isDone?: boolean } & (
   | { readonly errno: string }

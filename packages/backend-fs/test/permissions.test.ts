@@ -1,6 +1,6 @@
 /**
- * Unreadable files and directories. Root can read everything, so as root these tests run a child as another
- * user.
+ * Unreadable files and directories. Root can read everything, so as root these tests run a child as
+ * another user.
  */
 
 import { chmodSync, chownSync, mkdirSync, readdirSync, statSync, writeFileSync } from "node:fs";

@@ -1,4 +1,7 @@
-/** Filesystem probes report real behaviour, clean up after themselves, and reject unsuitable filesystems. */
+/**
+ * Filesystem probes report real behaviour, clean up after themselves, and reject unsuitable
+ * filesystems.
+ */
 
 import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

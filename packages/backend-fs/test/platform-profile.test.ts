@@ -53,8 +53,8 @@ function listing(root: string): readonly string[] {
 }
 
 /**
- * Expects that a new root and a store with leftovers are both refused, without `onOpen` and without any
- * change.
+ * Expects that a new root and a store with leftovers are both refused, without `onOpen` and without
+ * any change.
  */
 async function expectRefused(profile: string, code: string): Promise<string> {
   const used = makeDirectory();

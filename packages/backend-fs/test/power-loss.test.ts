@@ -27,9 +27,9 @@ interface Load {
   /** The maximum number of writes to wait for before cutting power. */
   readonly patience: number;
   /**
-   * Called just before power is cut. Later acknowledgements do not count: the kernel drops its log at once,
-   * so a later fsync may find nothing to write and succeed. In a real power loss no caller would see that
-   * result.
+   * Called just before power is cut. Later acknowledgements do not count: the kernel drops its log
+   * at once, so a later fsync may find nothing to write and succeed. In a real power loss no caller
+   * would see that result.
    */
   powerGoes(): void;
   /** Lists the differences between the store and the acknowledged writes. */

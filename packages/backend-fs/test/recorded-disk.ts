@@ -1,4 +1,7 @@
-/** Records which names and bytes were fsynced, so that a power loss can be simulated on a real directory. */
+/**
+ * Records which names and bytes were fsynced, so that a power loss can be simulated on a real
+ * directory.
+ */
 
 import { createHash } from "node:crypto";
 import { mkdirSync, readdirSync, readFileSync, utimesSync, writeFileSync } from "node:fs";
@@ -37,7 +40,9 @@ export class RecordedDisk {
     this.#directory = directory;
   }
 
-  /** Whether all content was created through `operations`. False once another process has written. */
+  /**
+   * Whether all content was created through `operations`. False once another process has written.
+   */
   isWhole(): boolean {
     const found = readdirSync(this.#directory, { recursive: true, withFileTypes: true });
     return found.every((entry) => {
@@ -54,8 +59,8 @@ export class RecordedDisk {
   }
 
   /**
-   * Writes out a state that a power loss could leave now. An unsynced name points to its old or new target. A
-   * file has its synced bytes, its new bytes, or part of them.
+   * Writes out a state that a power loss could leave now. An unsynced name points to its old or new
+   * target. A file has its synced bytes, its new bytes, or part of them.
    *
    * @param to An empty directory.
    * @param seed Decides what is lost, together with the number of the call.
@@ -71,8 +76,8 @@ export class RecordedDisk {
   }
 
   /**
-   * Each change is recorded in the event loop turn that makes it, so that no other operation can intervene.
-   * An fsync counts only when it completes.
+   * Each change is recorded in the event loop turn that makes it, so that no other operation can
+   * intervene. An fsync counts only when it completes.
    */
   readonly operations: FileOperations = {
     ...direct,
@@ -165,8 +170,8 @@ export class RecordedDisk {
 }
 
 /**
- * ext4, XFS and Btrfs journal a rename as one change, so a moved file is at its old or its new path, never at
- * neither.
+ * ext4, XFS and Btrfs journal a rename as one change, so a moved file is at its old or its new
+ * path, never at neither.
  */
 class Moves {
   readonly #choose: (count: number) => number;

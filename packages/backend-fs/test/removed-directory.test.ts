@@ -1,6 +1,6 @@
 /**
- * Node cannot start worker threads in a process whose working directory was removed, for example by a
- * deployment.
+ * Node cannot start worker threads in a process whose working directory was removed, for example by
+ * a deployment.
  */
 
 import { execFile } from "node:child_process";

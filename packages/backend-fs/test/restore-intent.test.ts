@@ -122,7 +122,8 @@ describe("a restore into a directory of another filesystem", () => {
     );
 
   /**
-   * A store whose `Secret` directory appears to be a mounted volume, and a snapshot with a Pod and a Secret.
+   * A store whose `Secret` directory appears to be a mounted volume, and a snapshot with a Pod and
+   * a Secret.
    */
   async function storeOverVolume(lay: (root: string) => void, names: readonly string[]) {
     const source = await open(makeDirectory());

@@ -41,8 +41,8 @@ async function storeWithReserve() {
 }
 
 /**
- * Blocks reservations until they are released, then continues with this. `begun` resolves when the first one
- * blocks.
+ * Blocks reservations until they are released, then continues with this. `begun` resolves when the
+ * first one blocks.
  */
 function holdBack(reservations: { sync: () => Promise<void> }, then = fine) {
   const begun = Promise.withResolvers<void>();

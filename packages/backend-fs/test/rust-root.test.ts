@@ -1,6 +1,6 @@
 /**
- * A root written by the Rust implementation: unencoded names, payloads as integer arrays, and no format
- * label.
+ * A root written by the Rust implementation: unencoded names, payloads as integer arrays, and no
+ * format label.
  */
 
 import {

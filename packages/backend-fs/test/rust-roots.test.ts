@@ -1,4 +1,7 @@
-/** Replays the recorded interoperability scenarios with the Rust implementation, comparing file by file. */
+/**
+ * Replays the recorded interoperability scenarios with the Rust implementation, comparing file by
+ * file.
+ */
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,4 +1,6 @@
-/** The workload that the child runs under injected system call failures, and the paths of its files. */
+/**
+ * The workload that the child runs under injected system call failures, and the paths of its files.
+ */
 
 /** An apply. Without `text` it is a delete, and without `name` it is the restore. */
 export interface ScriptStep {
@@ -7,8 +9,8 @@ export interface ScriptStep {
 }
 
 /**
- * Groups run in order, and the steps of a group run concurrently. The restore leaves only `a`, with the text
- * `restored`.
+ * Groups run in order, and the steps of a group run concurrently. The restore leaves only `a`, with
+ * the text `restored`.
  */
 export const scriptSteps: readonly (readonly ScriptStep[])[] = [
   [{ name: "a", text: "1" }],

@@ -1,5 +1,6 @@
 /**
- * Symbolic links and other obstacles cause an error or a reported skip. Nothing outside the root is touched.
+ * Symbolic links and other obstacles cause an error or a reported skip. Nothing outside the root is
+ * touched.
  */
 
 import {

@@ -1,6 +1,6 @@
 /**
- * Makes each system call of a scripted workload fail in turn, and checks the outcomes that the store
- * reported.
+ * Makes each system call of a scripted workload fail in turn, and checks the outcomes that the
+ * store reported.
  */
 
 import { execFileSync, spawn } from "node:child_process";

@@ -1,4 +1,7 @@
-/** The production disk without worker threads, which take longer to start from source than most tests run. */
+/**
+ * The production disk without worker threads, which take longer to start from source than most
+ * tests run.
+ */
 
 import { inProcessRunner } from "../src/commit/job-runners.ts";
 import { syncFileOperations } from "../src/commit/sync-file-operations.ts";

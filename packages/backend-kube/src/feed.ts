@@ -4,7 +4,10 @@ import { Readable } from "node:stream";
 import { BackendError, type Position, type StoreChange } from "@engenho/sdk";
 
 export class Feed {
-  /** Counts events and loads. A `resourceVersion` cannot be the position, because kinds arrive in no common order. */
+  /**
+   * Counts events and loads. A `resourceVersion` cannot be the position, because kinds arrive in no
+   * common order.
+   */
   position: Position = 0n;
   /** Aborted whenever no stream is open. Watches end with it. */
   signal: AbortSignal = AbortSignal.abort();
@@ -40,7 +43,8 @@ export class Feed {
   /**
    * Reports that changes were missed, which makes the SDK load the store again.
    *
-   * @param isOtherHistory True if the cluster went back to an older state, so that acknowledged writes may be lost.
+   * @param isOtherHistory True if the cluster went back to an older state, so that acknowledged
+   *   writes may be lost.
    */
   gap(reason: string, isOtherHistory = false): void {
     if (this.signal.aborted) return;
@@ -53,7 +57,10 @@ export class Feed {
     this.#ending.abort();
   }
 
-  /** Resolves to the first position at which the condition holds. It is tested now and at each `wake`. */
+  /**
+   * Resolves to the first position at which the condition holds. It is tested now and at each
+   * `wake`.
+   */
   until(holds: () => boolean): Promise<Position> {
     if (holds()) return Promise.resolve(this.position);
     const { promise, resolve, reject } = Promise.withResolvers<Position>();

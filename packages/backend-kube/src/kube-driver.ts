@@ -18,28 +18,41 @@ import type { Sources } from "./sources.ts";
 import type { StoreParts } from "./store-parts.ts";
 import { UnreadableParts } from "./unreadable.ts";
 
-/** New kinds are found by polling discovery, which every user may read. Few users may watch definitions. */
+/**
+ * New kinds are found by polling discovery, which every user may read. Few users may watch
+ * definitions.
+ */
 const discoveryMs = 3_000;
 
-/** The least time that an apply waits for a busy server to start serving a kind that the store has defined. */
+/**
+ * The least time that an apply waits for a busy server to start serving a kind that the store has
+ * defined.
+ */
 const definitionMs = 60_000;
 
 export function kubeDriver(sources: Sources, parts: StoreParts): Driver {
   const { client, feed } = parts;
   const unreadable = new UnreadableParts(sources, parts);
   let isOpening = true;
-  /** True from the end of a load until the watches start. The server cannot be behind a list that it has just sent. */
+  /**
+   * True from the end of a load until the watches start. The server cannot be behind a list that it
+   * has just sent.
+   */
   let isJustLoaded = false;
   /** When this handle last wrote a definition. */
   let definedAt = -Infinity;
-  /** A busy server needs long to fill the cache of a new kind. Of an older kind, the same answer means a broken webhook. */
+  /**
+   * A busy server needs long to fill the cache of a new kind. Of an older kind, the same answer
+   * means a broken webhook.
+   */
   const isStarting = (kind: string): boolean =>
     performance.now() < definedAt + definitionMs &&
     sources.all.some((each) => each.kind.kind === kind && each.failure?.cause === "starting");
 
   return {
     async load(signal) {
-      // Advance the position, so that calls that wait for the next position resume when the SDK has installed this load.
+      // Advance the position, so that calls that wait for the next position resume when the SDK has
+      // installed this load.
       const position = ++feed.position;
       isJustLoaded = false;
       await sources.discover(signal);
@@ -66,7 +79,8 @@ export function kubeDriver(sources: Sources, parts: StoreParts): Driver {
       const polling = setInterval(() => void sources.discover(signal).catch(() => {}), discoveryMs);
       feed.signal.addEventListener("abort", () => clearInterval(polling));
       if (isRestored) feed.gap(clusterRestored, true);
-      // Events that were emitted but never read, and the results of a failed load, cannot be emitted again.
+      // Events that were emitted but never read, and the results of a failed load, cannot be
+      // emitted again.
       else if (from !== feed.position) feed.gap("changes were missed");
       for (const source of sources.all) source.follow();
       return events;
@@ -119,7 +133,8 @@ export function kubeDriver(sources: Sources, parts: StoreParts): Driver {
         for (const warning of warnings) warn?.(warning);
       } catch (error) {
         const { group } = apiVersionOf(manifest);
-        // A snapshot may contain the definition. A plain apply (undefined) is left to `put`, which can wait for the kind.
+        // A snapshot may contain the definition. A plain apply (undefined) is left to `put`, which
+        // can wait for the kind.
         const isDefined = snapshot?.some(
           ({ ref }) => ref.kind === definitionKind && ref.name.endsWith(`.${group}`),
         );
@@ -146,7 +161,10 @@ export function kubeDriver(sources: Sources, parts: StoreParts): Driver {
   };
 }
 
-/** Applies one entry. If the store has just defined its kind, waits until the server serves that kind. */
+/**
+ * Applies one entry. If the store has just defined its kind, waits until the server serves that
+ * kind.
+ */
 async function put(
   entry: StoredEntry,
   expected: Expected,
@@ -179,7 +197,9 @@ async function put(
   }
 }
 
-/** Whether one of the store's CustomResourceDefinitions serves this kind in the manifest's version. */
+/**
+ * Whether one of the store's CustomResourceDefinitions serves this kind in the manifest's version.
+ */
 function isDefinedByStore(kind: string, manifest: Mapping, sources: Sources): boolean {
   const { version } = apiVersionOf(manifest);
   const definitions = sources.all

@@ -1,4 +1,7 @@
-/** Reads, applies and deletes one object. Every write has a precondition, so that it never overwrites an unseen change. */
+/**
+ * Reads, applies and deletes one object. Every write has a precondition, so that it never
+ * overwrites an unseen change.
+ */
 
 import { BackendError, ForeignObjectError, formatReference } from "@engenho/sdk";
 import type { Expected, ResourceRef, StoredEntry, Written } from "@engenho/sdk";
@@ -14,10 +17,16 @@ import { type KnownObject, readObject } from "./objects/read-object.ts";
 import type { Source } from "./source.ts";
 import type { StoreParts } from "./store-parts.ts";
 
-/** How often a write is tried while unrelated changes, usually to the status, keep breaking its precondition. */
+/**
+ * How often a write is tried while unrelated changes, usually to the status, keep breaking its
+ * precondition.
+ */
 const maxAttempts = 16;
 
-/** Server-side apply rejects unknown fields anyway. Validation would only parse the body again to look for duplicate keys. */
+/**
+ * Server-side apply rejects unknown fields anyway. Validation would only parse the body again to
+ * look for duplicate keys.
+ */
 const applyQuery = `?fieldManager=${fieldManager}&force=true&fieldValidation=Ignore`;
 const applyHeaders = { "content-type": "application/apply-patch+yaml" };
 
@@ -47,7 +56,8 @@ export class ObjectClient {
   /**
    * Returns whether the object exists.
    *
-   * @throws BackendError `conflict` if it is being deleted, or is not the store's and may not be adopted.
+   * @throws BackendError `conflict` if it is being deleted, or is not the store's and may not be
+   *   adopted.
    */
   async checkReplaceable(): Promise<boolean> {
     const known = this.#source.known(this.#ref);
@@ -56,7 +66,10 @@ export class ObjectClient {
     return found !== undefined;
   }
 
-  /** Returns the error if the server would refuse a field of this apply. Other refusals may pass, and are ignored. */
+  /**
+   * Returns the error if the server would refuse a field of this apply. Other refusals may pass,
+   * and are ignored.
+   */
   async dryRun(entry: StoredEntry, manifest: Mapping): Promise<BackendError | undefined> {
     const metadata = new Map(mappingAt(manifest, "metadata"));
     // The owners may not have been written yet.
@@ -115,7 +128,10 @@ export class ObjectClient {
     }
   }
 
-  /** Waits until the watch shows an apply. `watchedBefore` is the watch's `resourceVersion` when the apply began. */
+  /**
+   * Waits until the watch shows an apply. `watchedBefore` is the watch's `resourceVersion` when the
+   * apply began.
+   */
   async #awaitApplied(
     object: KubeObject,
     replaced: KnownObject | undefined,
@@ -136,7 +152,10 @@ export class ObjectClient {
     return { position, revision, replaced: replaced?.content !== undefined };
   }
 
-  /** Waits until the watch shows a delete. The server's response is the object if it is terminating, or else a Status. */
+  /**
+   * Waits until the watch shows a delete. The server's response is the object if it is terminating,
+   * or else a Status.
+   */
   async #awaitRemoved(response: KubeObject, deleted: KnownObject, wait: boolean): Promise<Written> {
     const source = this.#source;
     const known = (): KnownObject | undefined => source.known(this.#ref);
@@ -155,7 +174,10 @@ export class ObjectClient {
     }
   }
 
-  /** The object that a write will replace or remove. The first attempt trusts the watch, and the server checks that. */
+  /**
+   * The object that a write will replace or remove. The first attempt trusts the watch, and the
+   * server checks that.
+   */
   async #findTarget(
     expected: Expected,
     attempt: number,

@@ -23,14 +23,19 @@ const oldestVersion = "1.30";
 const defaultIdleWatchMs = 150_000;
 
 /**
- * Opens a store in a cluster. Its resources are ordinary objects that controllers act on. Each carries the store's label
- * and two annotations, and objects without them are not part of the store.
+ * Opens a store in a cluster. Its resources are ordinary objects that controllers act on. Each
+ * carries the store's label and two annotations, and objects without them are not part of the
+ * store.
  *
- * @throws BackendError with verb `open`: `unavailable` if no server is configured or none responds, `permission_denied` if
- * the user may not list the kinds, `unsupported` for an older server or an unknown kind. TypeError for invalid options.
+ * @throws BackendError with verb `open`: `unavailable` if no server is configured or none responds,
+ *   `permission_denied` if the user may not list the kinds, `unsupported` for an older server or an
+ *   unknown kind. TypeError for invalid options.
  *
  * @example
- * const store = await createKubeBackend({ context: "staging", kinds: ["ConfigMap", "Deployment"] });
+ * const store = await createKubeBackend({
+ *   context: "staging",
+ *   kinds: ["ConfigMap", "Deployment"],
+ * });
  */
 export function createKubeBackend(options: KubeBackendOptions = {}): Promise<StoreBackend> {
   return openKubeBackend(options, {});
@@ -92,7 +97,9 @@ export async function openKubeBackend(
   }
 }
 
-/** The capabilities of the kinds that the server has now, followed by those that it may get later. */
+/**
+ * The capabilities of the kinds that the server has now, followed by those that it may get later.
+ */
 async function kindDomains(
   sources: Sources,
   { kinds, defaultNamespace }: StoreParts,

@@ -1,6 +1,6 @@
 /**
- * Makes a manifest's owner references valid in this cluster. They often carry uids from another cluster or store, and the
- * garbage collector deletes an object whose owners' uids do not exist.
+ * Makes a manifest's owner references valid in this cluster. They often carry uids from another
+ * cluster or store, and the garbage collector deletes an object whose owners' uids do not exist.
  */
 
 import type { ManifestValue, ResourceRef } from "@engenho/sdk";
@@ -16,7 +16,10 @@ const metadataOnly = {
   accept: "application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1,application/json",
 };
 
-/** The manifest with each owner's real uid, found by kind and name. A reference to an owner that cannot be found is left out. */
+/**
+ * The manifest with each owner's real uid, found by kind and name. A reference to an owner that
+ * cannot be found is left out.
+ */
 export async function withLiveOwners(
   manifest: Mapping,
   dependent: ResourceRef,

@@ -5,8 +5,8 @@ import { withoutUndefined } from "@engenho/sdk/internal";
 import { openKubeBackend } from "./open-kube-backend.ts";
 
 /**
- * Opens `kube:` (the current kubeconfig context) and `kube:context`, with the parameters `store`, `namespaces`, `kinds`, `adopt`,
- * `createNamespaces`, `reads` and `timeout`.
+ * Opens `kube:` (the current kubeconfig context) and `kube:context`, with the parameters `store`,
+ * `namespaces`, `kinds`, `adopt`, `createNamespaces`, `reads` and `timeout`.
  */
 export const plugin: BackendPlugin = {
   version: 1,

@@ -17,7 +17,8 @@ export interface SourceFailure {
   readonly error: BackendError;
   /**
    * - `forbidden`: the user may not list it.
-   * - `starting`: the server has no cache for it yet. With a broken conversion webhook it never will.
+   * - `starting`: the server has no cache for it yet. With a broken conversion webhook it never
+   *   will.
    * - `unordered`: its server's resource versions are not numbers.
    * - `broken`: any other error of its server.
    */
@@ -50,10 +51,16 @@ interface Run {
   readonly listed: Promise<void>;
 }
 
-/** The server answers 429 for as long as it cannot fill a kind's cache, which is forever with a broken conversion webhook. */
+/**
+ * The server answers 429 for as long as it cannot fill a kind's cache, which is forever with a
+ * broken conversion webhook.
+ */
 export const briefRetryMs = 1_500;
 
-/** A watch that ends sooner than this counts as a failure, so that it is not reopened in a tight loop. */
+/**
+ * A watch that ends sooner than this counts as a failure, so that it is not reopened in a tight
+ * loop.
+ */
 const shortestWatchMs = 500;
 
 /** The longest that a caller waits for an event before the watches are reopened. */
@@ -62,7 +69,10 @@ const longestStallMs = 5_000;
 export class Source {
   /** Replaced when the kind's definition changes. */
   kind: ServedKind;
-  /** Every change up to this `resourceVersion` was emitted. 0 before the first list, and while the kind is not served. */
+  /**
+   * Every change up to this `resourceVersion` was emitted. 0 before the first list, and while the
+   * kind is not served.
+   */
   version = 0n;
   /** While it is set, nothing is watched and the known objects may be out of date. */
   failure: SourceFailure | undefined;
@@ -106,7 +116,10 @@ export class Source {
     return this.#objects.get(referenceKey(ref));
   }
 
-  /** Lists the objects again without emitting anything. If that fails, the last known ones stay: they were not deleted. */
+  /**
+   * Lists the objects again without emitting anything. If that fails, the last known ones stay:
+   * they were not deleted.
+   */
   async load(signal: AbortSignal | undefined): Promise<void> {
     const list = await this.#list({ signal });
     signal?.throwIfAborted();
@@ -122,12 +135,17 @@ export class Source {
     if (cause !== "forbidden" && cause !== "unordered") void this.#start(false);
   }
 
-  /** Tries again to list a collection that has failed or was never listed. See `failure` for the result. */
+  /**
+   * Tries again to list a collection that has failed or was never listed. See `failure` for the
+   * result.
+   */
   retry(): Promise<void> {
     return this.#start(true);
   }
 
-  /** Like `retry`, but gives the server the full time limit even if a brief attempt is in progress. */
+  /**
+   * Like `retry`, but gives the server the full time limit even if a brief attempt is in progress.
+   */
   async retryInFull(): Promise<void> {
     const joinsBriefAttempt = this.#run?.isNeeded === false;
     await this.retry();
@@ -136,12 +154,16 @@ export class Source {
 
   /** Ends the current watch request. The next one continues from the same `resourceVersion`. */
   reopenWatch(): void {
-    // An overloaded server needs time for the new watch, or it would be cancelled again before its first event.
+    // An overloaded server needs time for the new watch, or it would be cancelled again before its
+    // first event.
     this.#stalledAt = performance.now() + 2 * this.#stallMs;
     this.#watchRequest?.abort();
   }
 
-  /** Waits for a change that the server has already made. If the watch stays silent meanwhile, it is reopened. */
+  /**
+   * Waits for a change that the server has already made. If the watch stays silent meanwhile, it is
+   * reopened.
+   */
   async until(holds: () => boolean): Promise<Position> {
     const { feed } = this.#parts;
     if (holds()) return feed.position;
@@ -155,7 +177,10 @@ export class Source {
     }
   }
 
-  /** Resolves when everything that the server has now was emitted, or when the collection turns out to be unreadable. */
+  /**
+   * Resolves when everything that the server has now was emitted, or when the collection turns out
+   * to be unreadable.
+   */
   async catchUp(signal: AbortSignal | undefined): Promise<void> {
     if (this.failure !== undefined) return;
     const list = await this.#list({ signal, metadataOnly: true });
@@ -164,7 +189,10 @@ export class Source {
     await this.until(() => this.failure !== undefined || isShown());
   }
 
-  /** Whether the server's `resourceVersion` has gone back, as after a restore from a backup. A watch would then stay silent. */
+  /**
+   * Whether the server's `resourceVersion` has gone back, as after a restore from a backup. A watch
+   * would then stay silent.
+   */
   async isAheadOfServer(signal: AbortSignal): Promise<boolean> {
     const list = await this.#list({ signal, metadataOnly: true });
     return list !== undefined && list.version > 0n && list.version < this.version;
@@ -228,7 +256,8 @@ export class Source {
   async #watch(signal: AbortSignal): Promise<void> {
     const { client, feed, idleWatchMs } = this.#parts;
     const began = performance.now();
-    // The kube-apiserver sends a bookmark every minute. An aggregated server may send none, so it gets more time.
+    // The kube-apiserver sends a bookmark every minute. An aggregated server may send none, so it
+    // gets more time.
     const sendsBookmarks = this.#hasSeenBookmark || !mayBeCustom(this.kind.group);
     const idle = setTimeout(this.#onStall, sendsBookmarks ? idleWatchMs : 4 * idleWatchMs).unref();
     const onLine = (line: string): void => {
@@ -262,7 +291,10 @@ export class Source {
     else this.#fail(status, apiError(status, text, "none"));
   }
 
-  /** The objects with the store's label. Undefined if the collection is unreadable; `failure` then says why. */
+  /**
+   * The objects with the store's label. Undefined if the collection is unreadable; `failure` then
+   * says why.
+   */
   async #list(request: ListRequest): Promise<OrderedList | undefined> {
     let result = await this.#listIn(this.namespace, request);
     const mayNarrow = this.kind.isNamespaced && this.namespace === undefined && this.version === 0n;
@@ -287,7 +319,8 @@ export class Source {
   #listIn(namespace: string | undefined, request: ListRequest): ReturnType<typeof listObjects> {
     const { client, timeoutMs } = this.#parts;
     const { signal, metadataOnly = false, isNeeded = false } = request;
-    // A broken kind must fail early enough that the call which is listing all kinds can still succeed.
+    // A broken kind must fail early enough that the call which is listing all kinds can still
+    // succeed.
     const isBrief = mayBeCustom(this.kind.group) && !isNeeded;
     return listObjects(client, {
       path: this.#path(namespace),
@@ -331,7 +364,10 @@ export class Source {
     return changes;
   }
 
-  /** What a watch event changes in the store. Nothing, if only the status or other clients' fields have changed. */
+  /**
+   * What a watch event changes in the store. Nothing, if only the status or other clients' fields
+   * have changed.
+   */
   #changesOf(type: string, object: KubeObject): StoreChange[] {
     const ref = referenceOf(object, this.kind, this.#parts.prefix);
     const before = this.known(ref);

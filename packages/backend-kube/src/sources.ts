@@ -12,7 +12,10 @@ const reopenEveryMs = 500;
 export class Sources {
   readonly discovery: Discovery;
   readonly #parts: StoreParts;
-  /** By kind and namespace. None is ever dropped, because a starting server's discovery may omit kinds that have objects. */
+  /**
+   * By kind and namespace. None is ever dropped, because a starting server's discovery may omit
+   * kinds that have objects.
+   */
   readonly #sources = new Map<string, Source>();
   /** The store's kinds if they cannot change, which is when `kinds` names only built-in ones. */
   #fixed: readonly ServedKind[] | undefined;
@@ -45,8 +48,9 @@ export class Sources {
   /**
    * The collection that holds a resource.
    *
-   * @throws BackendError `invalid_reference` for a kind or namespace that the store does not hold, or the error that makes
-   * the collection unreadable. An object written there could never be read back.
+   * @throws BackendError `invalid_reference` for a kind or namespace that the store does not hold,
+   *   or the error that makes the collection unreadable. An object written there could never be
+   *   read back.
    */
   async of({ kind, namespace }: ResourceRef): Promise<Source> {
     const { namespaces } = this.#parts;
@@ -82,7 +86,10 @@ export class Sources {
     return source;
   }
 
-  /** A proxy can answer pings and still pass no events. All watches share its connection, so all move to a new one. */
+  /**
+   * A proxy can answer pings and still pass no events. All watches share its connection, so all
+   * move to a new one.
+   */
   #reopenWatches(): void {
     if (performance.now() - this.#reopenedAt < reopenEveryMs) return;
     this.#reopenedAt = performance.now();
@@ -109,7 +116,9 @@ export function staleGroupReason(group: string): string {
   return `the server of the API group ${group} is not responding (see kubectl get apiservices)`;
 }
 
-/** @throws BackendError `permission_denied` if the collection fell back to a different namespace. */
+/**
+ * @throws BackendError `permission_denied` if the collection fell back to a different namespace.
+ */
 export function checkNamespace(source: Source, namespace: string | undefined): void {
   if (!source.isNarrowed || namespace === undefined || namespace === source.namespace) return;
   throw new BackendError(

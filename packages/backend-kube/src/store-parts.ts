@@ -12,7 +12,10 @@ export interface StoreParts {
   readonly writing: Map<string, { entry: StoredEntry; manifest: Mapping }>;
   /** The value of the store's label. */
   readonly store: string;
-  /** Only tests set it. It is prepended to namespaces and cluster-scoped names, so that many stores can share a cluster. */
+  /**
+   * Only tests set it. It is prepended to namespaces and cluster-scoped names, so that many stores
+   * can share a cluster.
+   */
   readonly prefix: string;
   readonly kinds: readonly string[] | undefined;
   readonly namespaces: readonly string[] | undefined;

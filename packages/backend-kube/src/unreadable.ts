@@ -11,7 +11,10 @@ interface Problem {
   readonly isForbidden: boolean;
 }
 
-/** The kinds that Kubernetes' `admin` role may list in a namespace. A backup that lacks one of them is incomplete. */
+/**
+ * The kinds that Kubernetes' `admin` role may list in a namespace. A backup that lacks one of them
+ * is incomplete.
+ */
 const namespaceAdminKinds: ReadonlySet<string> = new Set([
   "ConfigMap",
   "CronJob",
@@ -46,7 +49,10 @@ export class UnreadableParts {
     return this.#problems({ verb: "snapshot" }, this.#sources.all).map(({ reason }) => reason);
   }
 
-  /** The kinds that a snapshot leaves out without failing, because a user who is confined to namespaces may not list them. */
+  /**
+   * The kinds that a snapshot leaves out without failing, because a user who is confined to
+   * namespaces may not list them.
+   */
   skippedKinds(): string[] {
     const skipped = this.#sources.all.filter(
       (source) => source.failure !== undefined && !this.#isMissing(source),
@@ -54,13 +60,17 @@ export class UnreadableParts {
     return [...new Set(skipped.map(({ kind }) => kind.kind))].toSorted();
   }
 
-  /** @throws BackendError `permission_denied` if the user may not list a kind that `kinds` names, or may list nothing. */
+  /**
+   * @throws BackendError `permission_denied` if the user may not list a kind that `kinds` names, or
+   *   may list nothing.
+   */
   checkRights(): void {
     const { all } = this.#sources;
     const error = all.find(({ failure }) => failure?.cause === "forbidden")?.failure?.error;
     if (error === undefined) return;
     if (this.#parts.kinds !== undefined) throw error;
-    // By default every user may list a few cluster-scoped kinds, so those say nothing about the user's rights.
+    // By default every user may list a few cluster-scoped kinds, so those say nothing about the
+    // user's rights.
     if (all.some(({ kind, failure }) => kind.isNamespaced && failure?.cause !== "forbidden"))
       return;
     const remedy = "set the context's namespace, or namespaces (?namespaces= in an address)";
@@ -93,8 +103,9 @@ export class UnreadableParts {
   }
 
   /**
-   * Whether the collection belongs to the store and cannot be listed. A user who is confined to namespaces is always
-   * denied many kinds and must still be able to take a backup, so those are only reported by `skippedKinds`.
+   * Whether the collection belongs to the store and cannot be listed. A user who is confined to
+   * namespaces is always denied many kinds and must still be able to take a backup, so those are
+   * only reported by `skippedKinds`.
    */
   #isMissing({ kind, failure }: Source): boolean {
     if (failure === undefined) return false;
@@ -121,7 +132,10 @@ export class UnreadableParts {
     return problems;
   }
 
-  /** API groups whose server is down. Their kinds are unknown, so they may hold objects of the store. */
+  /**
+   * API groups whose server is down. Their kinds are unknown, so they may hold objects of the
+   * store.
+   */
   #staleGroups({ kind }: ReadScope): Problem[] {
     const wanted = kind === undefined ? this.#parts.kinds : [kind];
     const { staleGroups } = this.#sources.discovery.latest;
@@ -135,7 +149,10 @@ export class UnreadableParts {
       .map((group) => ({ reason: staleGroupReason(group), isForbidden: false }));
   }
 
-  /** Kinds that the user may list in one namespace only, although the store spans all namespaces for other kinds. */
+  /**
+   * Kinds that the user may list in one namespace only, although the store spans all namespaces for
+   * other kinds.
+   */
   #partlyListed(): Problem[] {
     const { all } = this.#sources;
     const narrowed = all.filter(({ isNarrowed }) => isNarrowed).map(({ kind }) => kind.kind);

@@ -1,4 +1,7 @@
-/** Runs the conformance suite on a real kube-apiserver, with linearizable reads and with reads from memory. */
+/**
+ * Runs the conformance suite on a real kube-apiserver, with linearizable reads and with reads from
+ * memory.
+ */
 
 import { execFile } from "node:child_process";
 import { type Profile, requirements } from "@engenho/conformance";

@@ -1,4 +1,7 @@
-/** Checks clients and watches while the cluster's servers are killed. Each fault runs once; `npm run soak` repeats them for ten minutes. */
+/**
+ * Checks clients and watches while the cluster's servers are killed. Each fault runs once;
+ * `npm run soak` repeats them for ten minutes.
+ */
 
 import { cp, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -22,7 +25,8 @@ const faults: readonly Fault<{ readonly plane: ControlPlane }>[] = [
   {
     name: "restart of the kube-apiserver",
     async strike({ plane }) {
-      // If writes stall, these times show whether the server was slow or the client failed to reconnect.
+      // If writes stall, these times show whether the server was slow or the client failed to
+      // reconnect.
       const began = performance.now();
       await plane.kill("SIGTERM");
       console.log(`ended after ${Math.round(performance.now() - began)} ms`);
@@ -79,7 +83,8 @@ test.skipIf(cluster === undefined)(
     member.pause();
     await cp(member.dataDirectory, backup, { recursive: true });
     member.resume();
-    // More writes than a starting server makes, so that its resourceVersion stays below the store's.
+    // More writes than a starting server makes, so that its resourceVersion stays below the
+    // store's.
     for (let i = 0; i < 100; i++) await store.apply("yaml", configMap("kept", `lost ${i}`));
     const events = await eventsOf(store, "ConfigMap");
     await cluster.kill();

@@ -34,7 +34,9 @@ export function definitionOf(
   };
 }
 
-/** Defines the namespaced `Memo` and the cluster-scoped `Place`. Resolves when both can be listed. */
+/**
+ * Defines the namespaced `Memo` and the cluster-scoped `Place`. Resolves when both can be listed.
+ */
 export async function defineKinds(request: SendRequest): Promise<void> {
   await request("POST", definitionsPath, definitionOf("Memo"));
   await request("POST", definitionsPath, definitionOf("Place", "Cluster"));

@@ -1,4 +1,7 @@
-/** Each example manifest has the same result as with `kubectl apply --server-side` on a second server. */
+/**
+ * Each example manifest has the same result as with `kubectl apply --server-side` on a second
+ * server.
+ */
 
 import { execFile } from "node:child_process";
 import { globSync, readFileSync } from "node:fs";

@@ -1,4 +1,7 @@
-/** An HTTP/2 proxy in front of a real kube-apiserver that can answer some requests itself, or stop passing watch events. */
+/**
+ * An HTTP/2 proxy in front of a real kube-apiserver that can answer some requests itself, or stop
+ * passing watch events.
+ */
 
 import { once } from "node:events";
 import { connect, createSecureServer, type ServerHttp2Stream } from "node:http2";
@@ -9,7 +12,10 @@ import { certificate } from "./certificate.ts";
 
 export interface Proxy {
   readonly access: { endpoint: string; bearerToken: string; tls: { ca: string } };
-  /** From now on, watches on the connections that exist get no events. Pings and other requests still work. */
+  /**
+   * From now on, watches on the connections that exist get no events. Pings and other requests
+   * still work.
+   */
   silence(): void;
 }
 

@@ -1,4 +1,7 @@
-/** What a restore finds out before it writes: what would block it, and claims that lose their volumes. */
+/**
+ * What a restore finds out before it writes: what would block it, and claims that lose their
+ * volumes.
+ */
 
 import type { StoreBackend } from "@engenho/sdk";
 import { describe, expect, test, vi } from "vitest";
@@ -28,7 +31,9 @@ describe.skipIf(plane === undefined)("before it writes, a restore", () => {
     return store;
   }
 
-  /** Returns the reason, which `validateRestore` must predict. Not even a harmless entry is written. */
+  /**
+   * Returns the reason, which `validateRestore` must predict. Not even a harmless entry is written.
+   */
   async function refusalOf(store: StoreBackend, ...manifests: readonly object[]): Promise<string> {
     const before = await store.snapshot();
     const snapshot = await snapshotOf(manifest("Namespace", "never-written"), ...manifests);

@@ -1,4 +1,7 @@
-/** Snapshots and restores in a cluster whose real controllers collect garbage and finalize Namespaces. */
+/**
+ * Snapshots and restores in a cluster whose real controllers collect garbage and finalize
+ * Namespaces.
+ */
 
 import { BackendError, decodeSnapshot, formatReference, type StoreBackend } from "@engenho/sdk";
 import { Random } from "@engenho/testbed/faults";
@@ -40,7 +43,10 @@ describe.skipIf(plane === undefined)("a restore", () => {
   const request = requesterOf(plane);
   const openStore = (store: string) => open(plane, { store, kinds: "all" });
 
-  /** Resolves once the garbage collector has deleted an object that was orphaned after everything written so far. */
+  /**
+   * Resolves once the garbage collector has deleted an object that was orphaned after everything
+   * written so far.
+   */
   async function collectGarbage(name: string): Promise<void> {
     const missing = manifest("ConfigMap", "default/no-such-owner");
     const orphan = manifest("Secret", `default/orphan-${name}`, {}, ownedBy(missing));

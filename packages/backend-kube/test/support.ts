@@ -113,7 +113,10 @@ export async function failureOf(promise: Promise<unknown>): Promise<BackendError
   throw error;
 }
 
-/** Writes a kubeconfig for the user `guest` whose context has this namespace. It is removed with the cluster. */
+/**
+ * Writes a kubeconfig for the user `guest` whose context has this namespace. It is removed with the
+ * cluster.
+ */
 export async function guestKubeconfig(plane: ControlPlane, namespace: string): Promise<string> {
   const config = JSON.parse(await readFile(plane.kubeconfig, "utf8"));
   config.users[0].user.token = plane.guestToken;

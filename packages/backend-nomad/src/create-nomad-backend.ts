@@ -18,8 +18,8 @@ const maxBodyBytes = 1_000_000;
 /**
  * Opens a store whose resources are ordinary jobs, which Nomad runs.
  *
- * @throws BackendError With the verb `open`: `unavailable` if no server responds, `permission_denied` if the token may not list
- * jobs. TypeError for an invalid option.
+ * @throws BackendError With the verb `open`: `unavailable` if no server responds,
+ *   `permission_denied` if the token may not list jobs. TypeError for an invalid option.
  *
  * @example
  * const store = await createNomadBackend({ address: "http://127.0.0.1:4646", store: "shop" });
@@ -29,10 +29,11 @@ export function createNomadBackend(options: NomadBackendOptions): Promise<StoreB
 }
 
 /**
- * Like {@link createNomadBackend}, but prepends a prefix to every namespace, so that many test stores can share one cluster.
+ * Like {@link createNomadBackend}, but prepends a prefix to every namespace, so that many test
+ * stores can share one cluster.
  *
- * @param reads Tests can declare `linearizable`. Users get `read-your-writes`, because a server may return stale data for a
- * moment after an election.
+ * @param reads Tests can declare `linearizable`. Users get `read-your-writes`, because a server may
+ *   return stale data for a moment after an election.
  */
 export async function openWithPrefix(
   options: NomadBackendOptions,

@@ -42,7 +42,10 @@ interface LoadedJob {
 
 type Gap = FeedEvent & { readonly type: "gap" };
 
-/** If a change has not arrived as an event after this long, the event is assumed to be lost and the store is reloaded. */
+/**
+ * If a change has not arrived as an event after this long, the event is assumed to be lost and the
+ * store is reloaded.
+ */
 const eventTimeoutMs = 5_000;
 
 const missedEvents: Gap = { type: "gap", reason: "Nomad's event stream has skipped changes" };
@@ -55,8 +58,9 @@ const clusterRestored: Gap = {
 /**
  * The driver of one handle.
  *
- * Nomad's event stream silently skips events that have left its buffer. The driver therefore checks that each job's versions
- * are consecutive, and that whatever the job list shows also arrives as an event. Its positions count the events it yields.
+ * Nomad's event stream silently skips events that have left its buffer. The driver therefore checks
+ * that each job's versions are consecutive, and that whatever the job list shows also arrives as an
+ * event. Its positions count the events it yields.
  */
 export class NomadDriver implements Driver {
   /** More writes would only wait for a connection while they hold their locks. */
@@ -72,7 +76,10 @@ export class NomadDriver implements Driver {
   #index = 0;
   /** True between `load` and the next `changes`. */
   #isFreshlyLoaded = false;
-  /** Jobs with the store's name whose IDs the API cannot address. Earlier releases accepted such IDs. */
+  /**
+   * Jobs with the store's name whose IDs the API cannot address. Earlier releases accepted such
+   * IDs.
+   */
   #unaddressable: readonly Job[] = [];
   /** Ends the current event stream with a gap, which makes the SDK reload the store. */
   #reportGap: (gap: Gap) => void = () => {};
@@ -99,7 +106,8 @@ export class NomadDriver implements Driver {
     await Promise.all(Array.from({ length: poolSize }, work));
     if (this.#position === 0n) await this.#probeLocks(jobs, signal);
 
-    // Nothing is awaited from here on: a write that finds its job among the known ones must get the new position.
+    // Nothing is awaited from here on: a write that finds its job among the known ones must get the
+    // new position.
     this.#known.reset(list.index);
     for (const { job, view } of loaded) this.#remember(job, view);
     const views = loaded.flatMap(({ view }) => view ?? []);
@@ -201,7 +209,10 @@ export class NomadDriver implements Driver {
     throw new BackendError("invalid_reference", reason, { field: "namespace" });
   }
 
-  /** Checks the lock permission in the namespaces that have jobs of the store, so that `diagnostics()` can warn before a write. */
+  /**
+   * Checks the lock permission in the namespaces that have jobs of the store, so that
+   * `diagnostics()` can warn before a write.
+   */
   async #probeLocks(jobs: readonly Job[], signal: AbortSignal | undefined): Promise<void> {
     const { locks, prefix, defaultNamespace } = this.#options;
     if (locks === undefined) return;
@@ -240,7 +251,8 @@ export class NomadDriver implements Driver {
         yield { type: "changes", position, changes };
       }
       if (gap !== undefined) break;
-      // Compare with the job list at the start, to detect skipped events, and at heartbeats, to detect purges that have none.
+      // Compare with the job list at the start, to detect skipped events, and at heartbeats, to
+      // detect purges that have none.
       if (isFirstBatch || events.length === 0) this.sync(streamSignal).catch(() => {});
       isFirstBatch = false;
     }
@@ -279,7 +291,10 @@ export class NomadDriver implements Driver {
     return wasPurged ? [...removal, change] : [change];
   }
 
-  /** A job that changes while it is being read is read again. If it were skipped, it would appear to be deleted. */
+  /**
+   * A job that changes while it is being read is read again. If it were skipped, it would appear to
+   * be deleted.
+   */
   async #loadJob(listed: Job, signal?: AbortSignal): Promise<LoadedJob> {
     if (!mayBeOwn(listed, this.#options)) return { job: listed, view: undefined };
     for (;;) {
@@ -300,7 +315,10 @@ export class NomadDriver implements Driver {
     });
   }
 
-  /** @param minimumIndex An index seen in an event. The list can lag behind it for a moment, which must not look like a restore. */
+  /**
+   * @param minimumIndex An index seen in an event. The list can lag behind it for a moment, which
+   *   must not look like a restore.
+   */
   async #listSince(minimumIndex: number, signal: AbortSignal): Promise<JobList> {
     const options = this.#options;
     const { jobs, index } = await listJobs(options.client, options, { signal, minimumIndex });
@@ -309,7 +327,10 @@ export class NomadDriver implements Driver {
     return { jobs: jobs.filter(hasEvents), index };
   }
 
-  /** A write is confirmed by its event. Without events, it would happen and still be reported as failed. */
+  /**
+   * A write is confirmed by its event. Without events, it would happen and still be reported as
+   * failed.
+   */
   async #checkFollowed(key: JobKey): Promise<void> {
     await this.#events.subscription?.checkAccepted(namespaceOf(key));
   }
@@ -324,10 +345,14 @@ export class NomadDriver implements Driver {
     return this.#untilSeen(index, () => this.#known.hasPassed(key, index));
   }
 
-  /** Waits until readers have seen the change at this index. If its event does not arrive, the store is reloaded. */
+  /**
+   * Waits until readers have seen the change at this index. If its event does not arrive, the store
+   * is reloaded.
+   */
   async #untilSeen(index: number, isSeen: () => boolean): Promise<void> {
     const { timeoutMs } = this.#options;
-    // A handle that is still working through earlier events has missed nothing, and a reload would only add load.
+    // A handle that is still working through earlier events has missed nothing, and a reload would
+    // only add load.
     let indexBefore: number;
     do {
       indexBefore = this.#index;

@@ -1,4 +1,7 @@
-/** Reads the environment variables of the `nomad` command, and warns of those that have no effect here. */
+/**
+ * Reads the environment variables of the `nomad` command, and warns of those that have no effect
+ * here.
+ */
 
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";

@@ -35,8 +35,9 @@ interface NomadAddress {
 }
 
 /**
- * Opens `nomad://host:4646[/store]` and `nomad:[store]`, with the parameters `adopt`, `createNamespaces`, `preserveCounts`, `lock`
- * and `timeout`. The token, region, namespace and certificates come from the `NOMAD_*` variables of Nomad's own command.
+ * Opens `nomad://host:4646[/store]` and `nomad:[store]`, with the parameters `adopt`,
+ * `createNamespaces`, `preserveCounts`, `lock` and `timeout`. The token, region, namespace and
+ * certificates come from the `NOMAD_*` variables of Nomad's own command.
  */
 export const plugin: BackendPlugin = {
   version: 1,

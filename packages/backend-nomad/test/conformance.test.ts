@@ -1,4 +1,7 @@
-/** The conformance suite on a real Nomad server with default limits: quick mode, or full size with `SOAK=true`. */
+/**
+ * The conformance suite on a real Nomad server with default limits: quick mode, or full size with
+ * `SOAK=true`.
+ */
 
 import { conformance } from "@engenho/conformance/vitest";
 import { expect, test } from "vitest";

@@ -1,4 +1,7 @@
-/** Clients and watches on three real servers, through leader crashes and garbage collection. `SOAK=true` runs for five minutes. */
+/**
+ * Clients and watches on three real servers, through leader crashes and garbage collection.
+ * `SOAK=true` runs for five minutes.
+ */
 
 import { type Nomad, startNomad } from "@engenho/testbed";
 import { type Fault, faultsTable, heapLine, roundLine, runRounds } from "@engenho/testbed/faults";

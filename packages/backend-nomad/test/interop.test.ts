@@ -22,7 +22,8 @@ test.skipIf(server === undefined)(
     onTestFinished(() => rm(reports, { recursive: true }));
     const nomad = join(import.meta.dirname, "../conformance.ts");
     const subjects = [nomad];
-    // Give them Nomad's samples: their own include a Kubernetes Job and a job without a group, which Nomad refuses.
+    // Give them Nomad's samples: their own include a Kubernetes Job and a job without a group,
+    // which Nomad refuses.
     for (const path of ["backend-fs/conformance.ts", "conformance/subjects/in-memory.ts"]) {
       const file = join(reports, `${subjects.length}.mjs`);
       const module = `import nomad from ${JSON.stringify(nomad)};

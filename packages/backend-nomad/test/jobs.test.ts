@@ -35,7 +35,10 @@ async function countOf(box: Sandbox): Promise<number | null | undefined> {
   return (await box.job("web")).TaskGroups?.[0]?.Count;
 }
 
-/** Returns what the store shows of `web`, after checking that an open handle and a new handle agree on it. */
+/**
+ * Returns what the store shows of `web`, after checking that an open handle and a new handle agree
+ * on it.
+ */
 async function shownByAll(box: Sandbox, store: StoreBackend, preserveCounts = false) {
   const fresh = await box.open({ preserveCounts });
   const listed = async (handle: StoreBackend) => {

@@ -18,7 +18,9 @@ import {
 
 const sandbox = sandboxes({ acl: true });
 
-/** Opens a store for all namespaces through a proxy of its own, so that it shares no event stream. */
+/**
+ * Opens a store for all namespaces through a proxy of its own, so that it shares no event stream.
+ */
 async function openNewer(
   box: Sandbox,
   token = box.cluster.managementToken ?? "",

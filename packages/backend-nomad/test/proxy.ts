@@ -1,4 +1,7 @@
-/** An HTTP proxy in front of a real Nomad, for failures that need exact timing and for the rules of later versions. */
+/**
+ * An HTTP proxy in front of a real Nomad, for failures that need exact timing and for the rules of
+ * later versions.
+ */
 
 import { once } from "node:events";
 import { createServer, type IncomingMessage, request, type ServerResponse } from "node:http";
@@ -7,7 +10,9 @@ import { pipeline } from "node:stream";
 import { text } from "node:stream/consumers";
 import { onTestFinished } from "vitest";
 
-/** Sees each request first. The request is forwarded afterwards unless this has begun a response. */
+/**
+ * Sees each request first. The request is forwarded afterwards unless this has begun a response.
+ */
 export type Intercept = (call: string, response: ServerResponse, body: string) => unknown;
 
 /** Returns the proxy's address. `call` has the form `GET /v1/jobs?…`. */

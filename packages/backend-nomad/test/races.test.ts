@@ -238,7 +238,8 @@ describe.skipIf(server === undefined)("connections", () => {
     const address = `https://${await listen(proxy)}`;
     const store = await box.open({ address, tls });
     expect(await store.apply("hcl", jobFile("web"))).toMatchObject({ operation: "created" });
-    // The pool is shared, but a connection of the first handle must not serve one with other certificates.
+    // The pool is shared, but a connection of the first handle must not serve one with other
+    // certificates.
     const untrusting = box.open({ address, tls: { cert: pem, key: pem } });
     await expect(untrusting).rejects.toThrow("self-signed certificate");
   });

@@ -37,7 +37,10 @@ export interface Sandbox {
   command(args: readonly string[], input?: Uint8Array): Promise<string>;
 }
 
-/** Returns a function that creates sandboxes in one cluster. The cluster starts on first use and stops after the file's tests. */
+/**
+ * Returns a function that creates sandboxes in one cluster. The cluster starts on first use and
+ * stops after the file's tests.
+ */
 export function sandboxes(options: NomadOptions = {}): () => Promise<Sandbox> {
   let started: Promise<Nomad> | undefined;
   let count = 0;
@@ -78,7 +81,10 @@ function sandboxIn(cluster: Nomad, namespace: string): Sandbox {
 /** The job capabilities of the documented policy. */
 export const jobRights = 'capabilities = ["list-jobs", "read-job", "submit-job", "parse-job"]';
 
-/** Creates a token with these rights in a namespace, which may be a pattern, and with any other rules. */
+/**
+ * Creates a token with these rights in a namespace, which may be a pattern, and with any other
+ * rules.
+ */
 export async function tokenWith(
   box: Sandbox,
   rights: string,

@@ -38,7 +38,10 @@ async function expectNotReady(store: StoreBackend, box: Sandbox, reason: RegExp)
     .toMatchObject({ ready: false, reason: expect.stringMatching(reason) });
 }
 
-/** Waits until the scheduler has handled every change of the job, and returns how many allocations it has ever had. */
+/**
+ * Waits until the scheduler has handled every change of the job, and returns how many allocations
+ * it has ever had.
+ */
 async function allocationCount(box: Sandbox): Promise<number> {
   const evaluations = () => box.request<{ Status: string }[]>("GET", "job/web/evaluations");
   await expect
@@ -127,8 +130,9 @@ describe.skipIf(server === undefined)("ready", () => {
     await expectReady(store, box);
     await store.apply("hcl", jobFile("web", { group, script: "exit 1" }));
     await expectNotReady(store, box, /deployment (?:failed|running .* \(1 failed\))/);
-    // Nomad 1.6.3 sometimes fails the deployment at once, and sometimes waits for the progress deadline.
-    // In the first case it refuses this request. The assertion below holds only if the deployment has failed.
+    // Nomad 1.6.3 sometimes fails the deployment at once, and sometimes waits for the progress
+    // deadline. In the first case it refuses this request. The assertion below holds only if the
+    // deployment has failed.
     const { ID } = await box.request<{ ID: string }>("GET", "job/web/deployment");
     await box.request("POST", `deployment/fail/${ID}`).catch(() => {});
     await expectNotReady(store, box, /the job is running; deployment failed/);

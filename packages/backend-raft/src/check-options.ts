@@ -25,8 +25,8 @@ export function checkOptions(options: RaftStoreOptions): void {
 }
 
 /**
- * Validates endpoints and removes any trailing slash. The port is required, because etcd's tools would
- * default to 2379 and a URL to 80 or 443.
+ * Validates endpoints and removes any trailing slash. The port is required, because etcd's tools
+ * would default to 2379 and a URL to 80 or 443.
  *
  * @throws TypeError unless `endpoints` is a non-empty list of URLs with ports.
  */

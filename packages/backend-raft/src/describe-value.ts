@@ -3,7 +3,8 @@
 import { inspect } from "node:util";
 
 /**
- * Returns one short line, with anything before the `@` of an address removed because it may be a password.
+ * Returns one short line, with anything before the `@` of an address removed because it may be a
+ * password.
  */
 export function describeValue(value: unknown): string {
   const redacted = typeof value === "string" ? withoutCredentials(value) : value;

@@ -16,7 +16,8 @@ export interface WatchedStore {
 }
 
 /**
- * Yields one event for each revision in a response, so that a transaction's changes become visible together.
+ * Yields one event for each revision in a response, so that a transaction's changes become visible
+ * together.
  *
  * @throws BackendError if the watch was cancelled.
  */
@@ -37,7 +38,8 @@ export function* feedEvents(
     }
     yield { type: "changes", position, changes: events.flatMap((event) => changeOf(event, store)) };
   }
-  // A response without events is a progress notification: everything up to its revision has been delivered.
+  // A response without events is a progress notification: everything up to its revision has been
+  // delivered.
   if (response.events.length === 0 && !response.created && response.header !== undefined)
     yield { type: "changes", position: response.header.revision, changes: [] };
 }

@@ -1,8 +1,8 @@
 /**
- * Fences unanswered writes, which a stalled member may apply late. That is dangerous when the write's
- * condition can become true again (the key is absent, or the pointer is unchanged), because it could undo
- * acknowledged writes. Such a write therefore also requires its fence key to be absent, and creating that key
- * cancels it for good.
+ * Fences unanswered writes, which a stalled member may apply late. That is dangerous when the
+ * write's condition can become true again (the key is absent, or the pointer is unchanged), because
+ * it could undo acknowledged writes. Such a write therefore also requires its fence key to be
+ * absent, and creating that key cancels it for good.
  */
 
 import { BackendError } from "@engenho/sdk";
@@ -35,8 +35,8 @@ export class Fences {
   }
 
   /**
-   * Fences a write, and returns whether that succeeded. If so, the write can no longer happen. If not,
-   * {@link settle} tries again.
+   * Fences a write, and returns whether that succeeded. If so, the write can no longer happen. If
+   * not, {@link settle} tries again.
    */
   async fence(operation: OperationId, scope: FenceScope): Promise<boolean> {
     try {
@@ -52,7 +52,8 @@ export class Fences {
   /**
    * Creates the pending fences that a write to `key`, or a restore, must wait for.
    *
-   * @throws BackendError with outcome `none`: `unavailable`, or a permanent error such as `no_space`.
+   * @throws BackendError with outcome `none`: `unavailable`, or a permanent error such as
+   *   `no_space`.
    */
   async settle(key?: Uint8Array): Promise<void> {
     if (this.#pending.size === 0) return;
@@ -75,8 +76,8 @@ export class Fences {
   }
 
   /**
-   * Drops pending fences for resources after a restore. Late writes to an old generation fail their condition
-   * anyway.
+   * Drops pending fences for resources after a restore. Late writes to an old generation fail their
+   * condition anyway.
    */
   forgetResources(): void {
     for (const name of this.#pending.keys()) if (name !== "everything") this.#pending.delete(name);

@@ -1,16 +1,18 @@
 /**
- * The key layout of a store. A generation is a complete copy of the store; a restore writes a new one. Below the
- * prefix `P`, one pointer key names the current generation:
+ * The key layout of a store. A generation is a complete copy of the store; a restore writes a new
+ * one. Below the prefix `P`, one pointer key names the current generation:
  *
  *     P/:current                        the id of the current generation
  *     P/:g/<id>/Deployment/shop/web     a resource
  *     P/:g/<id>/ClusterRole//admin      a resource without a namespace
- *     P/:recalled/<id>                  a fence that stops an unanswered write from being applied late
+ *     P/:recalled/<id>                  a fence against the late apply of an unanswered write
  *
- * Generation ids sort by age. The range from the pointer to the end of the current generation therefore excludes
- * newer generations that are still being written, and one watch on it sees every change to the store in order.
+ * Generation ids sort by age. The range from the pointer to the end of the current generation
+ * therefore excludes newer generations that are still being written, and one watch on it sees every
+ * change to the store in order.
  *
- * No segment of a prefix starts with a colon, so two stores never overlap, even if one prefix starts with the other.
+ * No segment of a prefix starts with a colon, so two stores never overlap, even if one prefix
+ * starts with the other.
  */
 
 import { BackendError, type ResourceRef } from "@engenho/sdk";
@@ -33,12 +35,13 @@ export interface Layout {
   /** The fence key of one write. */
   fenceKey(operation: OperationId): Uint8Array;
   /**
-   * The generations made obsolete by this one: all older ones, and those of restores that lost the race to
-   * it.
+   * The generations made obsolete by this one: all older ones, and those of restores that lost the
+   * race to it.
    */
   replacedBy(generation: string): readonly KeyRange[];
   /**
-   * The range to watch for a generation: the pointer, any remains of older generations, and the generation.
+   * The range to watch for a generation: the pointer, any remains of older generations, and the
+   * generation.
    */
   watched(generation: string): KeyRange;
   /** The resources of a generation. */
@@ -47,7 +50,10 @@ export interface Layout {
   kind(generation: string, kind: string): KeyRange;
   /** The key of one resource. */
   resource(generation: string, ref: ResourceRef): Uint8Array;
-  /** The reference that a key stands for, or undefined if it is not a resource key of this generation. */
+  /**
+   * The reference that a key stands for, or undefined if it is not a resource key of this
+   * generation.
+   */
   referenceOf(generation: string, key: Uint8Array): ResourceRef | undefined;
 }
 
@@ -93,8 +99,8 @@ export function layoutOf(prefix: string): Layout {
 }
 
 /**
- * The part of an id before the hyphen. `.` follows `-` in ASCII, so `<age>.` ends the range of ids with that
- * age.
+ * The part of an id before the hyphen. `.` follows `-` in ASCII, so `<age>.` ends the range of ids
+ * with that age.
  */
 function ageOf(generation: string): string {
   return generation.slice(0, generation.indexOf("-"));

@@ -40,8 +40,8 @@ const LARGEST_PAGE = 1024;
 const SHRINK_FACTOR = 8;
 
 /**
- * Loads all resources of the current generation, creating an empty store if there is none. If the signal
- * aborts, it requests no more pages and rejects with the signal's reason.
+ * Loads all resources of the current generation, creating an empty store if there is none. If the
+ * signal aborts, it requests no more pages and rejects with the signal's reason.
  */
 export async function loadGeneration(
   client: EtcdClient,
@@ -66,7 +66,10 @@ export async function loadGeneration(
   }
 }
 
-/** Loads one kind at an earlier revision. Returns undefined if that state is gone or has a damaged entry. */
+/**
+ * Loads one kind at an earlier revision. Returns undefined if that state is gone or has a damaged
+ * entry.
+ */
 export async function loadKindAt(
   client: EtcdClient,
   layout: Layout,
@@ -119,7 +122,10 @@ export function isCurrent({ pointer: key }: Layout, { revision }: Generation): D
   return { target: compareTarget.modified, key, modRevision: revision };
 }
 
-/** A unique generation id that sorts after every generation that was current up to `pointerRevision`. */
+/**
+ * A unique generation id that sorts after every generation that was current up to
+ * `pointerRevision`.
+ */
 export function newGenerationId(pointerRevision: bigint): string {
   const random = Buffer.from(crypto.getRandomValues(new Uint8Array(8)));
   return `${pointerRevision.toString(16).padStart(16, "0")}-${random.toString("hex")}`;
@@ -133,7 +139,8 @@ function generationIn({ key, value, modRevision }: KeyValue): Generation {
 }
 
 /**
- * Reads a range in pages. The page size adapts to the size of the values, and shrinks after a timeout.
+ * Reads a range in pages. The page size adapts to the size of the values, and shrinks after a
+ * timeout.
  */
 async function* keysOf(
   client: EtcdClient,

@@ -5,8 +5,8 @@ import type { EtcdClient } from "./etcd/etcd-client.ts";
 import { statusCall } from "./etcd/messages.ts";
 
 /**
- * The first patch release of each series in which reads stay linearizable after a leader change (etcd issue
- * 20418).
+ * The first patch release of each series in which reads stay linearizable after a leader change
+ * (etcd issue 20418).
  */
 const fixedIn: Readonly<Record<string, number>> = { "3.5": 28, "3.6": 9 };
 

@@ -22,9 +22,10 @@ import { removeKeys } from "./remove-keys.ts";
 const SCRATCH_TIMEOUT_MS = 30_000;
 
 /**
- * Opens `etcd://one:2379,two:2379/prefix` and `etcds://…`, with the parameters `timeout` and `reads`. Credentials come from
- * etcdctl's variables: `ETCDCTL_USER`, `ETCDCTL_PASSWORD`, and for `etcds:` also `ETCDCTL_CACERT`, `ETCDCTL_CERT`, `ETCDCTL_KEY`
- * and `ETCDCTL_INSECURE_SKIP_TLS_VERIFY`. Its other variables cause a warning.
+ * Opens `etcd://one:2379,two:2379/prefix` and `etcds://…`, with the parameters `timeout` and
+ * `reads`. Credentials come from etcdctl's variables: `ETCDCTL_USER`, `ETCDCTL_PASSWORD`, and for
+ * `etcds:` also `ETCDCTL_CACERT`, `ETCDCTL_CERT`, `ETCDCTL_KEY` and
+ * `ETCDCTL_INSECURE_SKIP_TLS_VERIFY`. Its other variables cause a warning.
  */
 export const plugin: BackendPlugin = {
   version: 1,
@@ -136,7 +137,8 @@ async function withClient(
 async function removeStore(client: EtcdClient, prefix: string): Promise<void> {
   const range = layoutOf(prefix).all;
   await removeKeys(client, range);
-  // removeKeys works in batches and ignores errors. This removes what it left, or reports why it cannot.
+  // removeKeys works in batches and ignores errors. This removes what it left, or reports why it
+  // cannot.
   await client.retryingCall(txnCall, { success: [{ deleteRange: range }] });
 }
 

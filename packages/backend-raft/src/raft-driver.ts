@@ -47,16 +47,20 @@ export class RaftDriver implements Driver {
   /** The generation that the change stream follows. */
   #generation: Generation = { id: "", revision: 0n };
   /**
-   * Set when etcd was restored to an older state. Its revisions then repeat, so the store must be reloaded.
+   * Set when etcd was restored to an older state. Its revisions then repeat, so the store must be
+   * reloaded.
    */
   #isOtherHistory = false;
   /**
-   * The position of the last load. The SDK has adopted that load only once it requests changes from there.
+   * The position of the last load. The SDK has adopted that load only once it requests changes from
+   * there.
    */
   #loaded = 0n;
   /** The highest revision in any response since the last load. */
   #seen = 0n;
-  /** The number of loads. Revisions observed before a load cannot be compared with those after it. */
+  /**
+   * The number of loads. Revisions observed before a load cannot be compared with those after it.
+   */
   #loads = 0;
 
   constructor(client: EtcdClient, layout: Layout) {
@@ -137,7 +141,8 @@ export class RaftDriver implements Driver {
 
   async changes(from: Position, signal: AbortSignal): Promise<AsyncIterable<FeedEvent>> {
     const { id, revision } = this.#generation;
-    // Clean up only now, so that a restore's caller waits for the new generation and not for the cleanup.
+    // Clean up only now, so that a restore's caller waits for the new generation and not for the
+    // cleanup.
     void this.#restores.clear();
     if (from === this.#loaded) this.#isOtherHistory = false;
     if (this.#isOtherHistory) return gap(restoredEtcd, true);
@@ -146,8 +151,8 @@ export class RaftDriver implements Driver {
     const { responses, revision: begun = from } = await this.#feed.follow(watched, from, signal);
     try {
       const { position } = this.#known;
-      // One member may lag, so confirm with the cluster. Another response may also have revealed an etcd
-      // restore meanwhile.
+      // One member may lag, so confirm with the cluster. Another response may also have revealed an
+      // etcd restore meanwhile.
       const isAsKnown = begun >= position || (await this.#head()) >= position;
       if (isAsKnown && !this.#isOtherHistory)
         return this.#events(responses, { generation: id, from });
@@ -189,7 +194,8 @@ export class RaftDriver implements Driver {
     responses: AsyncIterable<WatchResponse>,
     { generation, from }: { readonly generation: string; readonly from: Position },
   ): AsyncGenerator<FeedEvent, void> {
-    // Track this per stream: an abandoned stream may still deliver events that this one must deliver too.
+    // Track this per stream: an abandoned stream may still deliver events that this one must
+    // deliver too.
     let emitted = from;
     for await (const response of responses) {
       for (const event of feedEvents(response, { layout: this.#layout, generation, from })) {
@@ -207,8 +213,8 @@ export class RaftDriver implements Driver {
   }
 
   /**
-   * Writes if the key is as expected. An unconditional write first reads the key and uses that as its
-   * condition. Otherwise, an unanswered write could be applied late and overwrite newer data.
+   * Writes if the key is as expected. An unconditional write first reads the key and uses that as
+   * its condition. Otherwise, an unanswered write could be applied late and overwrite newer data.
    *
    * @param onAttempt Receives the state that each attempt of an unconditional write expects.
    */
@@ -263,8 +269,8 @@ export class RaftDriver implements Driver {
         { outcome: "none" },
       );
     const position = answer.revision;
-    // Only a transaction that changes something gets a new revision. A delete of an absent key returns
-    // another write's.
+    // Only a transaction that changes something gets a new revision. A delete of an absent key
+    // returns another write's.
     const isOurs = grows || expected !== "absent";
     const before = isOurs ? position - 1n : position;
     this.#checkHistory({ position, before }, known, "unknown");
@@ -273,8 +279,8 @@ export class RaftDriver implements Driver {
   }
 
   /**
-   * Returns the revision of an unacknowledged write if its key shows that it happened. If the write provably
-   * did not happen, throws its error with outcome `none`.
+   * Returns the revision of an unacknowledged write if its key shows that it happened. If the write
+   * provably did not happen, throws its error with outcome `none`.
    */
   async #findWrite(write: Sent, error: unknown): Promise<Position | undefined> {
     if (!BackendError.is(error) || error.outcome === "none") return undefined;
@@ -302,8 +308,8 @@ export class RaftDriver implements Driver {
   }
 
   /**
-   * Detects that etcd was restored to an older state, and forces a reload. It must act at once: the cache is
-   * then wrong, and the restore is undetectable once revisions have caught up.
+   * Detects that etcd was restored to an older state, and forces a reload. It must act at once: the
+   * cache is then wrong, and the restore is undetectable once revisions have caught up.
    *
    * @param now The cluster's revision after the request, and just before it.
    * @param known The highest revision seen before the request was sent.
@@ -325,8 +331,8 @@ export class RaftDriver implements Driver {
   }
 
   /**
-   * A resource's key in the loaded generation. It captures the generation, since a reload can replace it at
-   * any time.
+   * A resource's key in the loaded generation. It captures the generation, since a reload can
+   * replace it at any time.
    */
   #placeOf(ref: ResourceRef): Place {
     const generation = this.#generation;

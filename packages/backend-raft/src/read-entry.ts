@@ -6,8 +6,8 @@ import type { Layout } from "./layout.ts";
 import { envelopeIn } from "./stored-value.ts";
 
 /**
- * Returns the entry, a description of its corruption, or undefined if the key is not a resource of the
- * generation.
+ * Returns the entry, a description of its corruption, or undefined if the key is not a resource of
+ * the generation.
  */
 export function readEntry(
   { key, value, modRevision }: KeyValue,

@@ -5,12 +5,15 @@ import type { EtcdClient } from "./etcd/etcd-client.ts";
 import { type Compare, rangeCall, txnCall } from "./etcd/messages.ts";
 import type { KeyRange } from "./layout.ts";
 
-/** Deleting 100,000 keys in one transaction stalls the cluster for a second. This many take milliseconds. */
+/**
+ * Deleting 100,000 keys in one transaction stalls the cluster for a second. This many take
+ * milliseconds.
+ */
 const KEYS_AT_ONCE = 1_000n;
 
 /**
- * Deletes the keys of a range while a condition holds. Failures are ignored, because obsolete generations are
- * invisible and the next restore deletes them.
+ * Deletes the keys of a range while a condition holds. Failures are ignored, because obsolete
+ * generations are invisible and the next restore deletes them.
  */
 export async function removeKeys(
   client: EtcdClient,

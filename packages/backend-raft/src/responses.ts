@@ -23,7 +23,8 @@ export async function translated<T>(answer: Promise<T>): Promise<T> {
 }
 
 /**
- * Converts a rejection to a `BackendError` with outcome `none`, for calls that cannot change visible state.
+ * Converts a rejection to a `BackendError` with outcome `none`, for calls that cannot change
+ * visible state.
  */
 export async function withoutEffect<T>(answer: Promise<T>): Promise<T> {
   try {

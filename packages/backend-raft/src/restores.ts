@@ -1,4 +1,7 @@
-/** Atomic restore: write a new generation, switch the pointer to it, then delete the old generations. */
+/**
+ * Atomic restore: write a new generation, switch the pointer to it, then delete the old
+ * generations.
+ */
 
 import { BackendError, type Position, type StoredEntry } from "@engenho/sdk";
 import type { Draft } from "@engenho/sdk/internal";
@@ -38,7 +41,8 @@ export class Restores {
   readonly #layout: Layout;
   readonly #fences: Fences;
   /**
-   * The generation that this handle has just written, kept so that the following load need not read it back.
+   * The generation that this handle has just written, kept so that the following load need not read
+   * it back.
    */
   #prepared: WrittenGeneration | undefined;
   /** The generation that this handle made current, until the older ones are deleted. */
@@ -53,8 +57,8 @@ export class Restores {
   }
 
   /**
-   * Loads the store. A generation that this handle wrote comes from memory: no other client could modify it
-   * before the pointer was switched, so it is exact at the pointer's revision.
+   * Loads the store. A generation that this handle wrote comes from memory: no other client could
+   * modify it before the pointer was switched, so it is exact at the pointer's revision.
    */
   async load(signal?: AbortSignal): ReturnType<typeof loadGeneration> {
     const prepared = this.#prepared;
@@ -151,7 +155,8 @@ export class Restores {
   }
 
   /**
-   * Deletes the generations that this handle's last restore replaced. It stops if a newer restore takes over.
+   * Deletes the generations that this handle's last restore replaced. It stops if a newer restore
+   * takes over.
    */
   clear(): Promise<void> {
     const successor = this.#successor;

@@ -1,6 +1,6 @@
 /**
- * The value of a resource key: a version byte (1), a 16-byte operation id, and the envelope. The id lets a
- * writer recognise its own write after a lost response.
+ * The value of a resource key: a version byte (1), a 16-byte operation id, and the envelope. The id
+ * lets a writer recognise its own write after a lost response.
  */
 
 /** The unique id of a write. */
@@ -12,8 +12,8 @@ const ID_BYTES = 16;
 const HEADER_BYTES = 1 + ID_BYTES;
 
 /**
- * The id's first bytes are a counter, and the rest is random per process. That is faster than fresh random
- * bytes.
+ * The id's first bytes are a counter, and the rest is random per process. That is faster than fresh
+ * random bytes.
  */
 const COUNT_BYTES = 6;
 const random: Uint8Array = crypto.getRandomValues(new Uint8Array(ID_BYTES));
@@ -34,7 +34,9 @@ export function writeValue(operation: OperationId, envelope: Uint8Array): readon
   return [version, operation, envelope];
 }
 
-/** A view of the envelope in a value, or undefined if {@link writeValue} did not produce the value. */
+/**
+ * A view of the envelope in a value, or undefined if {@link writeValue} did not produce the value.
+ */
 export function envelopeIn(value: Uint8Array): Uint8Array | undefined {
   if (value[0] !== VERSION || value.length < HEADER_BYTES) return undefined;
   return value.subarray(HEADER_BYTES);

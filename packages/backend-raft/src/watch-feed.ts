@@ -11,11 +11,14 @@ const SILENT_MS = 500;
 /** After this many checks without a response, the member counts as stalled or partitioned. */
 const MAX_UNANSWERED = 5;
 /**
- * The lower limit while nothing was written since the watch started, when etcd may be unable to report
- * progress.
+ * The lower limit while nothing was written since the watch started, when etcd may be unable to
+ * report progress.
  */
 const MAX_UNANSWERED_WHILE_IDLE = 3;
-/** Receiving this many bytes between two checks means that a large response is arriving, not just pings. */
+/**
+ * Receiving this many bytes between two checks means that a large response is arriving, not just
+ * pings.
+ */
 const SENDING_BYTES = 16_384;
 /** The interval between progress requests starts short and doubles up to the maximum. */
 const FIRST_PAUSE_MS = 5;
@@ -79,13 +82,14 @@ export class WatchFeed {
   }
 
   /**
-   * Starts watching the keys after revision `from`. The returned generator yields the responses, throws a
-   * `BackendError` if the stream fails, and ends normally on abort. `revision` is the member's revision at
-   * the start, if it reported one.
+   * Starts watching the keys after revision `from`. The returned generator yields the responses,
+   * throws a `BackendError` if the stream fails, and ends normally on abort. `revision` is the
+   * member's revision at the start, if it reported one.
    *
-   * etcd ignores progress requests for a watch that starts at a future revision, so on an idle cluster a
-   * healthy member would look stalled. Such a watch ends without an error after a while, and the next one
-   * starts at `from` itself. That one gets progress notifications, but takes up to 100 ms longer to start.
+   * etcd ignores progress requests for a watch that starts at a future revision, so on an idle
+   * cluster a healthy member would look stalled. Such a watch ends without an error after a while,
+   * and the next one starts at `from` itself. That one gets progress notifications, but takes up to
+   * 100 ms longer to start.
    */
   async follow(range: KeyRange, from: bigint, signal: AbortSignal): Promise<Followed> {
     this.reach(from);
@@ -110,8 +114,8 @@ export class WatchFeed {
   }
 
   /**
-   * Registers that a caller waits for this revision. Requests progress, at once if the revision may bring no
-   * event to this watch, and otherwise after a delay.
+   * Registers that a caller waits for this revision. Requests progress, at once if the revision may
+   * bring no event to this watch, and otherwise after a delay.
    */
   want(revision: bigint, { brings }: { readonly brings: "an event" | "perhaps nothing" }): void {
     if (revision <= this.#reached) return;
@@ -146,7 +150,8 @@ export class WatchFeed {
   }
 
   /**
-   * etcd reports a rejected watch as both created and cancelled, and then leaves the stream open and silent.
+   * etcd reports a rejected watch as both created and cancelled, and then leaves the stream open
+   * and silent.
    */
   async #checkBegun(
     { created, canceled, cancelReason }: WatchResponse,
@@ -162,8 +167,8 @@ export class WatchFeed {
     stream: Stream,
     { endpoint, signal, from, startsInFuture }: WatchStart,
   ): AsyncGenerator<WatchResponse, void> {
-    // Count checks instead of measuring time, so that a pause of this process does not look like a silent
-    // member.
+    // Count checks instead of measuring time, so that a pause of this process does not look like a
+    // silent member.
     let unanswered = 0;
     let isUnanswerable = startsInFuture;
     let guard: object | number;
@@ -172,8 +177,8 @@ export class WatchFeed {
       guard = this.#clock.setTimeout(checkLiveness, SILENT_MS);
       const before = bytes;
       bytes = this.#client.streamedBytes(endpoint);
-      // Do not cancel during a large response: a new watch would receive it from the start and time out
-      // again.
+      // Do not cancel during a large response: a new watch would receive it from the start and time
+      // out again.
       if (bytes - before >= SENDING_BYTES) return;
       if (++unanswered > MAX_UNANSWERED) stream.cancel();
       else if (stream !== this.#stream) return;

@@ -32,8 +32,8 @@ export interface WrittenGeneration {
 }
 
 /**
- * Writes the entries. They are not visible yet, so a transaction with a lost response is simply sent again.
- * No transaction is in flight when this function returns or throws.
+ * Writes the entries. They are not visible yet, so a transaction with a lost response is simply
+ * sent again. No transaction is in flight when this function returns or throws.
  *
  * @returns Undefined if the guard failed.
  */
@@ -50,7 +50,8 @@ export async function writeGeneration(
       const request = { compare: [plan.guard], success: next.value.puts };
       const { client } = plan;
       const { succeeded, header } = await client.callAtMostOnce(txnCall, request).catch(() => {
-        // The unanswered transaction may be applied after the retry, and change the revisions again.
+        // The unanswered transaction may be applied after the retry, and change the revisions
+        // again.
         isSure = false;
         return client.retryingCall(txnCall, request);
       });

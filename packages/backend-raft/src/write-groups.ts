@@ -1,7 +1,7 @@
 /**
- * Batches concurrent writes. While the maximum number of transactions is in flight, new writes wait and are
- * then sent together. Each is a nested transaction with its own conditions, so they succeed or fail
- * independently.
+ * Batches concurrent writes. While the maximum number of transactions is in flight, new writes wait
+ * and are then sent together. Each is a nested transaction with its own conditions, so they succeed
+ * or fail independently.
  *
  * A transaction costs the cluster about the same whether it holds one write or sixty.
  */
@@ -19,8 +19,8 @@ export interface GroupedWrite {
   readonly request: Draft<TxnRequest>;
   readonly bytes: number;
   /**
-   * Whether it needs space. When its database is full, etcd rejects any transaction that contains such a
-   * write.
+   * Whether it needs space. When its database is full, etcd rejects any transaction that contains
+   * such a write.
    */
   readonly grows: boolean;
 }
@@ -44,8 +44,8 @@ interface Waiting extends GroupedWrite {
 const MAX_WRITES = 64;
 const MAX_BYTES = 1_000_000;
 /**
- * The number of transactions in flight. One that takes longer than STALLED_MS stops counting, so it blocks no
- * others.
+ * The number of transactions in flight. One that takes longer than STALLED_MS stops counting, so it
+ * blocks no others.
  */
 const MAX_IN_FLIGHT = 2;
 const STALLED_MS = 50;
@@ -72,8 +72,8 @@ export class WriteGroups {
   }
 
   /**
-   * Sends later in this turn of the event loop. After a group, it waits for the next turn, because the other
-   * callers of that group usually write again at once.
+   * Sends later in this turn of the event loop. After a group, it waits for the next turn, because
+   * the other callers of that group usually write again at once.
    */
   #schedule(): void {
     if (this.#isScheduled) return;
@@ -88,8 +88,8 @@ export class WriteGroups {
   }
 
   /**
-   * Takes the next group. Puts and deletes are never mixed, so that a full database does not reject the
-   * deletes.
+   * Takes the next group. Puts and deletes are never mixed, so that a full database does not reject
+   * the deletes.
    */
   #next(): readonly Waiting[] {
     const grows = this.#waiting[0]?.grows;
@@ -135,7 +135,8 @@ export class WriteGroups {
       }
     } catch (error) {
       if (writes.length > 1 && isTooLarge(error)) {
-        // An operator may have lowered etcd's limits. Split the group, since each write may still fit.
+        // An operator may have lowered etcd's limits. Split the group, since each write may still
+        // fit.
         const half = Math.ceil(writes.length / 2);
         await Promise.all([this.#send(writes.slice(0, half)), this.#send(writes.slice(half))]);
       } else for (const { reject } of writes) reject(error);
@@ -163,9 +164,9 @@ export class WriteGroups {
 }
 
 /**
- * A sample operation, without its value, for the failure branch, which never runs because a group has no
- * condition. Older etcd versions check that branch but not nested transactions: for the quota before 3.5.33,
- * 3.6.14 and 3.7.1, and for write permission before 3.5.28 and 3.6.9.
+ * A sample operation, without its value, for the failure branch, which never runs because a group
+ * has no condition. Older etcd versions check that branch but not nested transactions: for the
+ * quota before 3.5.33, 3.6.14 and 3.7.1, and for write permission before 3.5.28 and 3.6.9.
  */
 function sampleOf([request]: readonly Draft<TxnRequest>[]): readonly Draft<RequestOperation>[] {
   const [operation] = request?.success ?? [];

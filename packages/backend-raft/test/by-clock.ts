@@ -36,7 +36,9 @@ export async function passFailures(clock: ManualClock, count: number): Promise<v
   }
 }
 
-/** The error of a failed open: either immediate, or after this many failed attempts and the timeout. */
+/**
+ * The error of a failed open: either immediate, or after this many failed attempts and the timeout.
+ */
 export async function refusal(
   options: Omit<EtcdClientOptions, "timeoutMs" | "clock">,
   { timeoutMs = pauseMs, failures = 0 } = {},

@@ -4,7 +4,8 @@ import { conformance } from "@engenho/conformance/vitest";
 import { etcd, serverForTests } from "@engenho/testbed";
 import { expect, test, vi } from "vitest";
 
-// No member is killed here, so skip fsync: the suite's hundreds of copies would wait for a busy disk.
+// No member is killed here, so skip fsync: the suite's hundreds of copies would wait for a busy
+// disk.
 vi.stubEnv("ETCD_UNSAFE_NO_FSYNC", "true");
 
 const server = await serverForTests(etcd);

@@ -1,6 +1,6 @@
 /**
- * Responses that are cut off, and servers that are not etcd. The outcome is unknown and the error is
- * retryable.
+ * Responses that are cut off, and servers that are not etcd. The outcome is unknown and the error
+ * is retryable.
  */
 
 import { constants, createServer, type ServerHttp2Stream } from "node:http2";
@@ -76,7 +76,8 @@ test.each(Object.entries(ends))("a stream that %s is a lost connection", async (
   const range = { key, rangeEnd: key };
   const watch = received(new WatchFeed(client).follow(range, 1n, new AbortController().signal));
   if (how === "ends without a status") {
-    // Only the member's half of the stream ended, which raises no event, so the liveness check detects it.
+    // Only the member's half of the stream ended, which raises no event, so the liveness check
+    // detects it.
     await clock.due(silentMs);
     await clock.move(6 * silentMs);
   }

@@ -1,4 +1,7 @@
-/** Runs the requirements that compact the history of a real etcd, with connections that break and recover. */
+/**
+ * Runs the requirements that compact the history of a real etcd, with connections that break and
+ * recover.
+ */
 
 import { defineSubject, requirements, type StoreContext, storeName } from "@engenho/conformance";
 import { conformance } from "@engenho/conformance/vitest";

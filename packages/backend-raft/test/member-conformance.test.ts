@@ -10,13 +10,13 @@ import { createRaftBackend, type RaftMemberOptions } from "../src/index.ts";
 
 const server = await serverForTests(etcd);
 /**
- * These need a crash image, but a copy of a member's directory would reuse its addresses. The cluster subject
- * (conformance.ts) runs them, and member.test.ts kills members.
+ * These need a crash image, but a copy of a member's directory would reuse its addresses. The
+ * cluster subject (conformance.ts) runs them, and member.test.ts kills members.
  */
 const suddenEnds: ReadonlySet<string> = new Set(["CORE-102", "CORE-103"]);
 /**
- * Each store starts an etcd, so test only opening and closing, where a member differs. The soak runs the
- * rest.
+ * Each store starts an etcd, so test only opening and closing, where a member differs. The soak
+ * runs the rest.
  */
 const asked = process.env["SOAK"] === "true" ? /^CORE-/ : /^CORE-(0[01]|1(?!01))/;
 /** The client URL of each store's member. */

@@ -154,8 +154,8 @@ describe.skipIf(server === undefined)("a node", () => {
       readonly members: readonly { readonly name: string; readonly ID: string }[];
     };
     const ID = members.find(({ name }) => name === "3")?.ID;
-    // etcd refuses while it counts the member as active, or has been connected to the others for less than 5
-    // s.
+    // etcd refuses while it counts the member as active, or has been connected to the others for
+    // less than 5 s.
     await expect.poll(() => call("member/remove", { ID }).catch(() => undefined)).toBeDefined();
     const [fourth] = await planNodes(1);
     const peerUrl = fourth?.peers?.["1"] ?? "";
@@ -242,8 +242,8 @@ describe.skipIf(server === undefined)("a node", () => {
       readonly members: readonly { readonly name: string; readonly ID: string }[];
     };
     const ID = members.find(({ name }) => name === "3")?.ID;
-    // etcd refuses while it counts the member as active, or has been connected to the others for less than 5
-    // s.
+    // etcd refuses while it counts the member as active, or has been connected to the others for
+    // less than 5 s.
     await expect.poll(() => call("member/remove", { ID }).catch(() => undefined)).toBeDefined();
     const failure = await refusalOf(removed);
     expect(failure).toMatchObject({ code: "unavailable", outcome: "none", retryable: false });
@@ -449,7 +449,8 @@ describe("before anything starts", () => {
     expect(failure).toMatchObject({ code: "unsupported", retryable: false });
     expect(failure.message).toContain("3.5.12, older than 3.5.13");
     expect(existsSync(options.logDir)).toBe(false);
-    // The fake prints its version and exits. That it was started shows that the version was accepted.
+    // The fake prints its version and exits. That it was started shows that the version was
+    // accepted.
     const asked = await refusalOf({ ...options, minimumVersion: "3.5" });
     expect(asked).toMatchObject({ code: "unavailable" });
     expect(readFileSync(join(options.logDir, "etcd.log"), "utf8")).toContain("3.5.12");

@@ -53,7 +53,8 @@ class HeldClient extends EtcdClient {
   /** Whether watches deliver only their creation response. */
   isDeaf = false;
   /**
-   * Called when a group of writes gets its response. Those writes then wait for the watch to deliver them.
+   * Called when a group of writes gets its response. Those writes then wait for the watch to
+   * deliver them.
    */
   onResponse: (() => void) | undefined;
   /** Whether responses come from a member whose revision went backwards. */

@@ -13,7 +13,10 @@ const server = await serverForTests(etcd);
 /** The uid of `nobody`, if the tests run as root. */
 const user = process.getuid?.() || 65_534;
 
-/** Imports everything before dropping privileges, because that user may be unable to read the repository. */
+/**
+ * Imports everything before dropping privileges, because that user may be unable to read the
+ * repository.
+ */
 const script = `
   import "./src/open-raft-member.ts";
   import { createRaftBackend } from "./src/index.ts";

@@ -1,4 +1,7 @@
-/** Grouped writes on the newest etcd, and on the oldest, which skips some checks for nested transactions. */
+/**
+ * Grouped writes on the newest etcd, and on the oldest, which skips some checks for nested
+ * transactions.
+ */
 
 import { once } from "node:events";
 import {
@@ -55,7 +58,8 @@ describe.skipIf(!isCi).each([
           store.apply("json", configMap(`n${round}-${i}`, value)),
         ),
       );
-    // etcd checks its size a few times a second, so the number of accepted writes depends on the disk.
+    // etcd checks its size a few times a second, so the number of accepted writes depends on the
+    // disk.
     let round = 0;
     while ((await writeSome(round)).every(({ status }) => status === "fulfilled"))
       expect(++round, "rounds of 1.6 MB that were taken").toBeLessThan(100);

@@ -79,7 +79,8 @@ test.skipIf(server === undefined)(
     })();
     await expect.poll(() => client.begins).toHaveLength(2);
     await expect.poll(() => driver.diagnostics()["watchedEndpoint"]).not.toBeNull();
-    // That watch starts at a future revision and gets no progress. The next one does, once it has started.
+    // That watch starts at a future revision and gets no progress. The next one does, once it has
+    // started.
     await clock.move(4 * silentMs);
     await expect.poll(() => client.begins).toHaveLength(3);
     const begins = [...client.begins];

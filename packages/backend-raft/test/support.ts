@@ -66,7 +66,10 @@ export interface WatchState {
   resets: number;
 }
 
-/** Follows a watch until it ends. An event that contradicts the earlier ones is reported as an error. */
+/**
+ * Follows a watch until it ends. An event that contradicts the earlier ones is reported as an
+ * error.
+ */
 export function follow(watch: Watch): { readonly state: WatchState; readonly end: Promise<void> } {
   const state: WatchState = { content: new Map(), values: [], resets: 0 };
   const read = async (): Promise<void> => {

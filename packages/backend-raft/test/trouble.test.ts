@@ -68,7 +68,8 @@ describe.skipIf(server === undefined)("a store", () => {
     const watch = await reader.watch("ConfigMap", undefined, "json");
     const { state } = follow(watch);
     await expect.poll(() => state.content.size).toBe(1);
-    // Both lose their connections. The reader misses what is written and compacted before it reconnects.
+    // Both lose their connections. The reader misses what is written and compacted before it
+    // reconnects.
     await member?.kill();
     await member?.start();
     await cluster.healthy();

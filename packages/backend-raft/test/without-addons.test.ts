@@ -1,6 +1,6 @@
 /**
- * Clients need no native addon, which some platforms lack. Node's permission model, used here, blocks all
- * addons.
+ * Clients need no native addon, which some platforms lack. Node's permission model, used here,
+ * blocks all addons.
  */
 
 import { execFile } from "node:child_process";

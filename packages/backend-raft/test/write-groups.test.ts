@@ -1,4 +1,7 @@
-/** Grouped writes on a real member: each gets its own result, and none waits for a stalled transaction. */
+/**
+ * Grouped writes on a real member: each gets its own result, and none waits for a stalled
+ * transaction.
+ */
 
 import { BackendError } from "@engenho/sdk";
 import type { Draft } from "@engenho/sdk/internal";

@@ -1,6 +1,9 @@
 /** Combines concurrent calls of a slow operation into batches. */
 
-/** Runs one batch at a time. Calls that arrive while a batch is running share the next batch and its result. */
+/**
+ * Runs one batch at a time. Calls that arrive while a batch is running share the next batch and its
+ * result.
+ */
 export function batched<Item, Result>(
   run: (items: readonly Item[]) => Promise<Result>,
 ): (item: Item) => Promise<Result> {

@@ -1,4 +1,7 @@
-/** Calls systemd over D-Bus, and reconnects when the connection is lost. No other module imports the D-Bus library. */
+/**
+ * Calls systemd over D-Bus, and reconnects when the connection is lost. No other module imports the
+ * D-Bus library.
+ */
 
 import { setTimeout as sleep } from "node:timers/promises";
 import { BackendError } from "@engenho/sdk";
@@ -15,14 +18,20 @@ interface BusCall {
   readonly body: unknown[];
 }
 
-/** An error of the D-Bus library. It has either a local code or the error name that came over the bus. */
+/**
+ * An error of the D-Bus library. It has either a local code or the error name that came over the
+ * bus.
+ */
 interface LibraryError extends Error {
   readonly code?: string;
   readonly dbusName?: string;
   readonly cause?: Error;
 }
 
-/** These errors occur while the bus or systemd restarts, or when too many calls are in flight. The call can be retried. */
+/**
+ * These errors occur while the bus or systemd restarts, or when too many calls are in flight. The
+ * call can be retried.
+ */
 const transientError = /^ECONNCLOSED$|\.(NoReply|ServiceUnknown|LimitsExceeded)$/;
 
 /** The time limit of a call, including reconnects. */
@@ -44,8 +53,8 @@ export class Bus {
   /**
    * Returns the first value of the reply. A call may be sent twice if the connection is lost.
    *
-   * @throws Error With systemd's error name, such as `….NoSuchUnit`. BackendError `permission_denied`, `timeout`, or
-   * `unavailable` if there is no bus.
+   * @throws Error With systemd's error name, such as `….NoSuchUnit`. BackendError
+   *   `permission_denied`, `timeout`, or `unavailable` if there is no bus.
    */
   async call<Reply>(call: BusCall): Promise<Reply> {
     const deadline = performance.now() + timeoutMs;

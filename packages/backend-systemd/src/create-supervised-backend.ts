@@ -1,4 +1,6 @@
-/** Opens a store whose Pods are run by systemd through podman or docker, without an orchestrator. */
+/**
+ * Opens a store whose Pods are run by systemd through podman or docker, without an orchestrator.
+ */
 
 import { hostname as hostnameOfMachine } from "node:os";
 import type { StoreBackend } from "@engenho/sdk";
@@ -8,19 +10,25 @@ import { chooseRuntime } from "./pods/runtime.ts";
 
 /** The options of `createSupervisedBackend`. */
 export interface SupervisedBackendOptions extends UnitStoreOptions {
-  /** The name of this host. A Pod with a different `nodeName` is refused. Default: the system's host name. */
+  /**
+   * The name of this host. A Pod with a different `nodeName` is refused. Default: the system's host
+   * name.
+   */
   readonly hostname?: string;
   /** The container runtime. With docker, resource limits are refused. Default `podman`. */
   readonly runtime?: "podman" | "docker";
-  /** Required with docker: an image that only sleeps, such as Kubernetes' `pause`. Its container holds a Pod's network. */
+  /**
+   * Required with docker: an image that only sleeps, such as Kubernetes' `pause`. Its container
+   * holds a Pod's network.
+   */
   readonly pauseImage?: string;
 }
 
 /**
  * Opens a store of Pods, ConfigMaps and Secrets, and makes systemd run the Pods.
  *
- * @throws BackendError With the verb `open`: `unavailable` if there is no systemd, `permission_denied`, or `locked` if the
- * store is already open. TypeError for an invalid option.
+ * @throws BackendError With the verb `open`: `unavailable` if there is no systemd,
+ *   `permission_denied`, or `locked` if the store is already open. TypeError for an invalid option.
  *
  * @example
  * const store = await createSupervisedBackend();
@@ -37,7 +45,8 @@ export async function createSupervisedBackend(
       kind,
       scope: "namespaced",
       defaultNamespace: "default",
-      // A unit name contains the namespace, the Pod and the container, and is limited to 255 characters.
+      // A unit name contains the namespace, the Pod and the container, and is limited to 255
+      // characters.
       names: "[a-z0-9]([-a-z0-9.]{0,98}[a-z0-9])?",
       ...(kind === "Pod" && { managed: "status" as const, uses: ["ConfigMap", "Secret"] }),
     })),

@@ -8,15 +8,18 @@ import { unitKinds } from "./units/unit-names.ts";
 
 /** The options of `createSystemdBackend`. */
 export interface SystemdBackendOptions extends UnitStoreOptions {
-  /** Whether to use the current user's systemd instead of the system's. This does not need root. Default false. */
+  /**
+   * Whether to use the current user's systemd instead of the system's. This does not need root.
+   * Default false.
+   */
   readonly userUnits?: boolean;
 }
 
 /**
  * Opens a store of units, and makes systemd run them.
  *
- * @throws BackendError With the verb `open`: `unavailable` if there is no systemd, `permission_denied`, or `locked` if the
- * store is already open. TypeError for an invalid option.
+ * @throws BackendError With the verb `open`: `unavailable` if there is no systemd,
+ *   `permission_denied`, or `locked` if the store is already open. TypeError for an invalid option.
  *
  * @example
  * const store = await createSystemdBackend();

@@ -53,7 +53,10 @@ export class Manager {
     this.#bus = bus;
   }
 
-  /** Reloads all unit files, including every file written before this call. Concurrent calls share one reload. */
+  /**
+   * Reloads all unit files, including every file written before this call. Concurrent calls share
+   * one reload.
+   */
   readonly reload: () => Promise<void> = batched<void, void>(() => this.#call("Reload"));
 
   /** The directories in which systemd searches for unit files, in order of precedence. */
@@ -61,7 +64,10 @@ export class Manager {
     return this.#getProperties(managerPath, `${systemd}.Manager`, "UnitPath");
   }
 
-  /** Loads units from their files. Returns each unit's load error, or an empty string if it has none. */
+  /**
+   * Loads units from their files. Returns each unit's load error, or an empty string if it has
+   * none.
+   */
   async loadErrors(names: readonly string[]): Promise<readonly string[]> {
     let units = await this.#listUnits(names);
     // systemd can overlook a new file: see `start`.
@@ -78,7 +84,9 @@ export class Manager {
     );
   }
 
-  /** Returns a unit's general properties and those of its type, or undefined if it is not loaded. */
+  /**
+   * Returns a unit's general properties and those of its type, or undefined if it is not loaded.
+   */
   async properties(name: string, type: string): Promise<Properties | undefined> {
     const path = await this.find(name);
     if (path === undefined) return undefined;
@@ -93,12 +101,18 @@ export class Manager {
     return path === undefined ? undefined : this.#getProperties(path, `${systemd}.Unit`, property);
   }
 
-  /** Returns a unit's state. Like `systemctl show`, this loads the unit for a moment if it is not loaded. */
+  /**
+   * Returns a unit's state. Like `systemctl show`, this loads the unit for a moment if it is not
+   * loaded.
+   */
   load(name: string): Promise<UnitState> {
     return this.#getProperties(objectPath(name), `${systemd}.Unit`);
   }
 
-  /** Returns one property of a unit's type, such as `Accept` of `Socket`. The unit need not be loaded. */
+  /**
+   * Returns one property of a unit's type, such as `Accept` of `Socket`. The unit need not be
+   * loaded.
+   */
   setting<Value>(name: string, type: string, property: string): Promise<Value> {
     return this.#getProperties(objectPath(name), `${systemd}.${type}`, property);
   }
@@ -117,16 +131,23 @@ export class Manager {
     return rows.map(([name = ""]) => name);
   }
 
-  /** Queues a job that starts the unit, and does not wait for it. Returns systemd's reason if it refuses the job. */
+  /**
+   * Queues a job that starts the unit, and does not wait for it. Returns systemd's reason if it
+   * refuses the job.
+   */
   async start(name: string, verb: "Start" | "Restart"): Promise<string | undefined> {
     const attempt = () => refusalOf(this.#call(`${verb}Unit`, "ss", [name, "replace"]));
     if ((await attempt()) === undefined) return undefined;
-    // systemd looks for new files only if their directory's mtime has changed, and a coarse clock can leave it unchanged.
+    // systemd looks for new files only if their directory's mtime has changed, and a coarse clock
+    // can leave it unchanged.
     await this.reload();
     return await attempt();
   }
 
-  /** Waits until the unit has stopped or the signal is aborted. Returns at once if systemd refuses to stop it. */
+  /**
+   * Waits until the unit has stopped or the signal is aborted. Returns at once if systemd refuses
+   * to stop it.
+   */
   async stop(name: string, signal: AbortSignal): Promise<void> {
     const refusal = await refusalOf(this.#call("StopUnit", "ss", [name, "replace"]));
     if (refusal !== undefined) return;
@@ -157,7 +178,10 @@ export class Manager {
     await this.#call("RevertUnitFiles", "as", [[name]]);
   }
 
-  /** Returns the unit's D-Bus path, or undefined if it is not loaded. A loaded unit keeps its settings until a reload. */
+  /**
+   * Returns the unit's D-Bus path, or undefined if it is not loaded. A loaded unit keeps its
+   * settings until a reload.
+   */
   async find(name: string): Promise<string | undefined> {
     return await this.#call<string>("GetUnit", "s", [name]).catch((error: Error) => {
       if (error.name === `${systemd}.NoSuchUnit`) return undefined;
@@ -201,7 +225,10 @@ function objectPath(name: string): string {
   return `${managerPath}/unit/${name.replaceAll(/^\d|[^A-Za-z0-9]/g, escape)}`;
 }
 
-/** Returns systemd's reason if it refuses the call. Such a refusal describes the unit's state, and is not an error of the store. */
+/**
+ * Returns systemd's reason if it refuses the call. Such a refusal describes the unit's state, and
+ * is not an error of the store.
+ */
 async function refusalOf(call: Promise<unknown>): Promise<string | undefined> {
   try {
     await call;

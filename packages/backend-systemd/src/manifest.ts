@@ -30,12 +30,18 @@ export function asMapping(value: ManifestValue | undefined, field: string): Mapp
   return refuse(field, "must be a mapping");
 }
 
-/** Throws a BackendError `invalid_manifest`. `problem` must not quote the field's value, which may be a secret. */
+/**
+ * Throws a BackendError `invalid_manifest`. `problem` must not quote the field's value, which may
+ * be a secret.
+ */
 export function refuse(field: string, problem: string): never {
   throw new BackendError("invalid_manifest", `${field} ${problem}`, { field });
 }
 
-/** @throws BackendError `invalid_reference` if the namespace does not match. It becomes part of file names. */
+/**
+ * @throws BackendError `invalid_reference` if the namespace does not match. It becomes part of file
+ *   names.
+ */
 export function checkNamespace({ namespace }: StoredEntry["ref"], pattern: RegExp): void {
   if (namespace === undefined || pattern.test(namespace)) return;
   const reason = `a namespace must match ${pattern.source}`;

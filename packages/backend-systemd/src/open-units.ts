@@ -17,27 +17,41 @@ import { createUnitValidator } from "./unit-validator.ts";
 
 /** The options of both systemd backends. */
 export interface UnitStoreOptions {
-  /** The root directory of the machine whose systemd is used: `/proc/4711/root` for a container with that init process. Default `/`. */
+  /**
+   * The root directory of the machine whose systemd is used: `/proc/4711/root` for a container with
+   * that init process. Default `/`.
+   */
   readonly root?: string;
   /**
-   * The directory of the store's records, created if missing. Default: a directory in `/var/lib/engenho`, or with `userUnits`
-   * in `~/.local/state/engenho`.
+   * The directory of the store's records, created if missing. Default: a directory in
+   * `/var/lib/engenho`, or with `userUnits` in `~/.local/state/engenho`.
    */
   readonly directory?: string;
-  /** A prefix of up to 16 characters for all unit names: with `lab-`, the Service `web` becomes `lab-web.service`. Default: none. */
+  /**
+   * A prefix of up to 16 characters for all unit names: with `lab-`, the Service `web` becomes
+   * `lab-web.service`. Default: none.
+   */
   readonly unitPrefix?: string;
   /**
-   * Whether units are started, restarted and stopped when the store changes. If false, only their files and links are written,
-   * and you run `systemctl daemon-reload` and start them yourself. Default true.
+   * Whether units are started, restarted and stopped when the store changes. If false, only their
+   * files and links are written, and you run `systemctl daemon-reload` and start them yourself.
+   * Default true.
    */
   readonly autoReload?: boolean;
-  /** Whether unit files that do not belong to the store are overwritten. Default false: the write is a `conflict`. */
+  /**
+   * Whether unit files that do not belong to the store are overwritten. Default false: the write is
+   * a `conflict`.
+   */
   readonly adopt?: boolean;
-  /** How long a delete waits for its unit to stop, in milliseconds. After that its outcome is `pending`. Default 10,000. */
+  /**
+   * How long a delete waits for its unit to stop, in milliseconds. After that its outcome is
+   * `pending`. Default 10,000.
+   */
   readonly stopTimeoutMs?: number;
   /**
-   * If true, opening the store creates and changes nothing, and writes fail with `unsupported`. A store that does not exist is
-   * empty. Several read-only handles can be open at once. Default false.
+   * If true, opening the store creates and changes nothing, and writes fail with `unsupported`. A
+   * store that does not exist is empty. Several read-only handles can be open at once. Default
+   * false.
    */
   readonly readOnly?: boolean;
 }

@@ -2,7 +2,9 @@
 
 import { setTimeout as sleep } from "node:timers/promises";
 
-/** How many resources are processed at once when a store opens. Each needs a few calls to systemd. */
+/**
+ * How many resources are processed at once when a store opens. Each needs a few calls to systemd.
+ */
 const batchSize = 32;
 
 /** Runs one operation at a time for each name. */

@@ -5,8 +5,8 @@ import { createSupervisedBackend } from "./create-supervised-backend.ts";
 import { createSystemdBackend } from "./create-systemd-backend.ts";
 
 /**
- * Opens `systemd:` (system units), `systemd:user` (the user's units) and `systemd:pods` (Pods). All accept the parameter
- * `adopt`; `systemd:pods` also accepts `runtime` and `pauseImage`.
+ * Opens `systemd:` (system units), `systemd:user` (the user's units) and `systemd:pods` (Pods). All
+ * accept the parameter `adopt`; `systemd:pods` also accepts `runtime` and `pauseImage`.
  */
 export const plugin: BackendPlugin = {
   version: 1,

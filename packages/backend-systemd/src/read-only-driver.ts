@@ -2,7 +2,10 @@
 
 import { BackendError, type Driver } from "@engenho/sdk";
 
-/** Returns the same driver, with methods that fail with `unsupported` in place of those that change the machine. */
+/**
+ * Returns the same driver, with methods that fail with `unsupported` in place of those that change
+ * the machine.
+ */
 export function refusingWrites(driver: Driver): Driver {
   const refuse = (): Promise<never> => {
     const reason = "the store is read-only: open it without readOnly to change it";

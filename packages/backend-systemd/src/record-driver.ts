@@ -30,10 +30,16 @@ export interface RecordDriverParts {
   readonly stopTimeoutMs: number;
 }
 
-/** How long a delete that does not wait gives a resource that runs nothing, so that it is not reported as pending. */
+/**
+ * How long a delete that does not wait gives a resource that runs nothing, so that it is not
+ * reported as pending.
+ */
 const briefWaitMs = 50;
 
-/** Writing the record commits a change. If a crash keeps the units from following, the next open updates them. */
+/**
+ * Writing the record commits a change. If a crash keeps the units from following, the next open
+ * updates them.
+ */
 export class RecordDriver implements Driver {
   readonly #parts: RecordDriverParts;
   /** Deleted resources whose units are still stopping, by reference key. */

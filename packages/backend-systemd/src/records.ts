@@ -1,4 +1,7 @@
-/** The store's data: one record file for each resource, with its revision and envelope. Units are rendered from the records. */
+/**
+ * The store's data: one record file for each resource, with its revision and envelope. Units are
+ * rendered from the records.
+ */
 
 import { createHash, randomUUID } from "node:crypto";
 import { closeSync, constants, existsSync, openSync } from "node:fs";
@@ -23,7 +26,9 @@ export type DamagedRecord = DamagedEntry & { readonly ref: ResourceRef };
 
 /** A directory of records, locked for one handle. */
 export class Records {
-  /** Marks the unit files that belong to this store. It does not change when the directory is moved. */
+  /**
+   * Marks the unit files that belong to this store. It does not change when the directory is moved.
+   */
   readonly id: string;
   readonly #directory: string;
   /** Undefined for a read-only handle of a directory without a lock file. */
@@ -42,7 +47,10 @@ export class Records {
     this.id = id;
   }
 
-  /** @throws BackendError `locked` if another handle has the directory open, or `unsupported` for an unknown format version. */
+  /**
+   * @throws BackendError `locked` if another handle has the directory open, or `unsupported` for an
+   *   unknown format version.
+   */
   static async open(directory: string, kinds: readonly string[]): Promise<Records> {
     const kindDirectories = kinds.map((kind) => join(directory, kind));
     for (const path of kindDirectories) await mkdir(path, { recursive: true, mode: 0o700 });
@@ -77,7 +85,10 @@ export class Records {
     throw lockedError(directory);
   }
 
-  /** Reads every record. A writable handle also removes the temporary files that a killed process left. */
+  /**
+   * Reads every record. A writable handle also removes the temporary files that a killed process
+   * left.
+   */
   async load(): Promise<{ entries: StoredEntry[]; damaged: DamagedRecord[] }> {
     const entries: StoredEntry[] = [];
     const damaged: DamagedRecord[] = [];
@@ -147,7 +158,8 @@ async function syncDirectory(path: string): Promise<void> {
     directory = await open(path);
     await directory.sync();
   } catch (error) {
-    // A parent of the store may belong to another user, or be on a filesystem without fsync, such as /proc.
+    // A parent of the store may belong to another user, or be on a filesystem without fsync, such
+    // as /proc.
     if (!/^(EACCES|EINVAL|EROFS)$/.test((error as NodeJS.ErrnoException).code ?? "")) throw error;
   } finally {
     await directory?.close();
@@ -179,7 +191,10 @@ async function createId(directory: string): Promise<string> {
   return id;
 }
 
-/** @throws StoreFailedError If the change may not be durable. After a failed fsync, a retry can succeed although the data is lost. */
+/**
+ * @throws StoreFailedError If the change may not be durable. After a failed fsync, a retry can
+ *   succeed although the data is lost.
+ */
 async function failStoreIfUncertain(change: Promise<unknown>): Promise<void> {
   await change.catch((error: BackendError) => {
     if (error.outcome !== "unknown") throw error;

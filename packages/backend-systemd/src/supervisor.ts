@@ -1,4 +1,7 @@
-/** The part of a backend that makes systemd run its resources. There is one for units and one for Pods. */
+/**
+ * The part of a backend that makes systemd run its resources. There is one for units and one for
+ * Pods.
+ */
 
 import type { LiveState, LogSelection, ResourceRef, StoredEntry } from "@engenho/sdk";
 import type { InspectUnit } from "./live-unit.ts";
@@ -7,17 +10,25 @@ import type { SystemdHost } from "./systemd-host.ts";
 import type { UnitFiles } from "./unit-files.ts";
 import type { UnitValidator } from "./unit-validator.ts";
 
-/** Calls for one resource never overlap, except that `run` may be called while an earlier `remove` is still waiting. */
+/**
+ * Calls for one resource never overlap, except that `run` may be called while an earlier `remove`
+ * is still waiting.
+ */
 export interface Supervisor {
   /**
-   * Receives the store's content, and finishes what a crash interrupted. In a read-only store it changes nothing.
+   * Receives the store's content, and finishes what a crash interrupted. In a read-only store it
+   * changes nothing.
    *
-   * @param damaged Resources whose records are corrupt. They keep running, because a record may be repaired.
+   * @param damaged Resources whose records are corrupt. They keep running, because a record may be
+   *   repaired.
    */
   open(entries: readonly StoredEntry[], damaged: readonly ResourceRef[]): Promise<void>;
   /** The restore order: resources that others depend on have a lower number. */
   orderOf(ref: ResourceRef): number;
-  /** Returns warnings. For an entry of a snapshot, `restored` has all its entries. @throws BackendError If the entry cannot be run. */
+  /**
+   * Returns warnings. For an entry of a snapshot, `restored` has all its entries.
+   * @throws BackendError If the entry cannot be run.
+   */
   check(entry: StoredEntry, restored?: readonly StoredEntry[]): Promise<readonly string[]>;
   /** Runs an entry whose record has been written. Returns warnings. */
   run(entry: StoredEntry): Promise<readonly string[]>;

@@ -29,7 +29,10 @@ export function systemHost(root: string): SystemdHost {
   };
 }
 
-/** The current user's manager. It runs while the user is logged in, or always if lingering is enabled. */
+/**
+ * The current user's manager. It runs while the user is logged in, or always if lingering is
+ * enabled.
+ */
 export function userHost(root: string): SystemdHost {
   const home = join(root, homedir());
   const runtime = join(root, process.env["XDG_RUNTIME_DIR"] ?? `/run/user/${process.getuid?.()}`);
@@ -43,8 +46,9 @@ export function userHost(root: string): SystemdHost {
 }
 
 /**
- * A user's manager reads `XDG_CONFIG_HOME` from its own environment, which may differ from this process's. Its search path
- * shows the result: it starts with `user.control`, next to the user's unit directory.
+ * A user's manager reads `XDG_CONFIG_HOME` from its own environment, which may differ from this
+ * process's. Its search path shows the result: it starts with `user.control`, next to the user's
+ * unit directory.
  */
 export function withUnitPath(host: SystemdHost, searchPath: readonly string[]): SystemdHost {
   const control = searchPath.find((path) => path.endsWith("/user.control"));
@@ -52,7 +56,10 @@ export function withUnitPath(host: SystemdHost, searchPath: readonly string[]): 
   return { ...host, unitDirectory: control.slice(0, -".control".length) };
 }
 
-/** A session bus is a separate package, which servers often lack. `systemctl` does not need it either. */
+/**
+ * A session bus is a separate package, which servers often lack. `systemctl` does not need it
+ * either.
+ */
 function socketOf(runtimeDirectory: string, busName: string): string {
   const bus = join(runtimeDirectory, busName);
   const direct = join(runtimeDirectory, "systemd/private");

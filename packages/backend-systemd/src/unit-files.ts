@@ -1,4 +1,7 @@
-/** A store's unit files. They share a directory with other units, and are recognized by a comment in their first line. */
+/**
+ * A store's unit files. They share a directory with other units, and are recognized by a comment in
+ * their first line.
+ */
 
 import { createHash } from "node:crypto";
 import fs from "node:fs";
@@ -23,7 +26,10 @@ export function withoutMark(content: string): string {
   return content.replace(/^# engenho [\da-f-]{36} .*\n/, "");
 }
 
-/** Reads and writes the units of one store. Only fsync is asynchronous: for small files the thread pool is slower. */
+/**
+ * Reads and writes the units of one store. Only fsync is asynchronous: for small files the thread
+ * pool is slower.
+ */
 export class UnitFiles {
   /** Every directory in which systemd looks for unit files. */
   readonly searchPath: readonly string[];
@@ -50,14 +56,20 @@ export class UnitFiles {
     return { revision, text, isIntact: checksum === checksumOf(text) };
   }
 
-  /** The path of the file or link that systemd finds under this name, whether or not it is the store's. */
+  /**
+   * The path of the file or link that systemd finds under this name, whether or not it is the
+   * store's.
+   */
   locate(name: string): string | undefined {
     // An apply searches ten times, and `join` would take as long as the system call.
     const paths = this.searchPath.map((directory) => `${directory}/${name}`);
     return paths.find((path) => lstat(path) !== undefined);
   }
 
-  /** The content of the file that `locate` finds. Undefined for a link, which may lead out of the machine's root. */
+  /**
+   * The content of the file that `locate` finds. Undefined for a link, which may lead out of the
+   * machine's root.
+   */
   readAny(name: string): string | undefined {
     const path = this.locate(name);
     if (path === undefined || lstat(path)?.isFile() !== true) return undefined;
@@ -65,8 +77,9 @@ export class UnitFiles {
   }
 
   /**
-   * Replaces the file atomically. Like `systemctl enable`, this does not fsync the directory: files that a power loss removes
-   * are written again when the store is opened. The name may be that of a drop-in: `web.service.d/limits.conf`.
+   * Replaces the file atomically. Like `systemctl enable`, this does not fsync the directory: files
+   * that a power loss removes are written again when the store is opened. The name may be that of a
+   * drop-in: `web.service.d/limits.conf`.
    */
   async write({ name, text }: Unit, revision: string): Promise<void> {
     const path = join(this.#directory, name);
@@ -129,7 +142,10 @@ export class UnitFiles {
       .filter((path) => !path.includes("/.") && matches(path) && this.read(path) !== undefined);
   }
 
-  /** The path of a file that is not the store's and has this unit's name or alias. That includes a masked unit. */
+  /**
+   * The path of a file that is not the store's and has this unit's name or alias. That includes a
+   * masked unit.
+   */
   findForeign(unit: Unit): string | undefined {
     const directories = this.read(unit.name) === undefined ? this.searchPath : [];
     const sameName = directories.map((directory) => join(directory, unit.name));

@@ -1,4 +1,7 @@
-/** A program that applies one manifest to a user's systemd. Arguments: the machine's root, and the manifest in JSON. */
+/**
+ * A program that applies one manifest to a user's systemd. Arguments: the machine's root, and the
+ * manifest in JSON.
+ */
 
 import { createSystemdBackend } from "../src/index.ts";
 

@@ -3,7 +3,8 @@
 import { conformance } from "@engenho/conformance/vitest";
 import { expect, test } from "vitest";
 
-// Import this before the backend: it patches node:fs, and the SDK captures those functions when it loads.
+// Import this before the backend: it patches node:fs, and the SDK captures those functions when it
+// loads.
 await import("./volatile-disk.ts");
 const { problem } = await import("./support.ts");
 

@@ -73,7 +73,8 @@ describe.skipIf(problem !== undefined).concurrent("a container", () => {
     await host.apply("labelled", { volumes, containers });
     await host.untilReady("labelled");
 
-    // The test machine has no SELinux, and may lack the pids controller, so this reads what podman was given.
+    // The test machine has no SELinux, and may lack the pids controller, so this reads what podman
+    // was given.
     const [{ Config }] = JSON.parse(await host.sh("podman inspect default_labelled_main"));
     const words: readonly string[] = Config.CreateCommand;
     const relabelled = words.flatMap((word) => /^--volume=.*:(.*):(.*,)?z$/i.exec(word)?.[1] ?? []);

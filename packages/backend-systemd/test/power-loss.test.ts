@@ -1,4 +1,7 @@
-/** After a power loss on a real filesystem during writes, every acknowledged record exists and has its unit. */
+/**
+ * After a power loss on a real filesystem during writes, every acknowledged record exists and has
+ * its unit.
+ */
 
 import { existsSync, globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -15,7 +18,9 @@ test.skipIf(problem !== undefined).for(["ext4", "xfs"] as const)("%s", async (ty
   const disk = await mountDisk(type);
   await using machine = await startSystemd();
   const open = () => openStore({ root: machine.root, directory: join(disk.path, "new/store") });
-  /** By name: the last acknowledged value, followed by values whose writes may have landed since. */
+  /**
+   * By name: the last acknowledged value, followed by values whose writes may have landed since.
+   */
   const allowed = new Map([..."abcdefgh"].map((name) => [name, [undefined as string | undefined]]));
   let store = await open();
   let count = 0;
@@ -30,7 +35,8 @@ test.skipIf(problem !== undefined).for(["ext4", "xfs"] as const)("%s", async (ty
         values.push(value);
         const body = unit("Service", name, { Service: { ExecStart: `/bin/echo ${value}` } });
         await (value === undefined ? store.delete(service(name)) : store.apply("json", body));
-        // An acknowledgement after the power cut does not count: fsync can succeed while the kernel discards its log.
+        // An acknowledgement after the power cut does not count: fsync can succeed while the kernel
+        // discards its log.
         if (cut === undefined) values.shift();
       }
     });

@@ -1,4 +1,6 @@
-/** A real filesystem that can lose power. It is mounted in a namespace that ends with this process. */
+/**
+ * A real filesystem that can lose power. It is mounted in a namespace that ends with this process.
+ */
 
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";

@@ -1,4 +1,7 @@
-/** After a crash at any step of an apply, delete or restore, reopening leaves each resource completely old or completely new. */
+/**
+ * After a crash at any step of an apply, delete or restore, reopening leaves each resource
+ * completely old or completely new.
+ */
 
 import { globSync, lstatSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -24,7 +27,10 @@ afterAll(() => machine?.close());
 /** The version of each resource, by name. */
 type State = Readonly<Record<string, string>>;
 
-/** Runs a write whose steps all fail from the given one on, as if its process were killed. Returns whether it reached that step. */
+/**
+ * Runs a write whose steps all fail from the given one on, as if its process were killed. Returns
+ * whether it reached that step.
+ */
 async function endAt(last: number, write: () => Promise<unknown>): Promise<boolean> {
   let steps = 0;
   const removeUnit = vi.spyOn(UnitFileSupervisor.prototype, "remove");

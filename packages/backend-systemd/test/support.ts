@@ -26,7 +26,10 @@ export function makeDirectory(): string {
   return directory;
 }
 
-/** Opens a store, closed when the test ends. `root` is required, so that no test uses the host's systemd. */
+/**
+ * Opens a store, closed when the test ends. `root` is required, so that no test uses the host's
+ * systemd.
+ */
 export async function openStore(
   options: SystemdBackendOptions & { readonly root: string },
 ): Promise<StoreBackend> {

@@ -19,7 +19,9 @@ async function stateOf(name: string): Promise<string> {
   return (await machine.run("env", ...words)).output.trim();
 }
 
-/** The manager's own socket accepts only processes that it can see, so this joins its PID namespace. */
+/**
+ * The manager's own socket accepts only processes that it can see, so this joins its PID namespace.
+ */
 async function runBesideManager(file: string, ...args: readonly string[]): Promise<string> {
   const node = [process.execPath, "--conditions=@engenho/source"];
   const program = [...node, join(import.meta.dirname, file), ...args];

@@ -62,7 +62,8 @@ describe.skipIf(problem !== undefined)("a value", () => {
 
   test("that has no effect is reported for its own unit only, when many are applied at once", async () => {
     const store = await openStore({ root: machine.root });
-    // With a specifier, a unit is analyzed under its own name, which a template shares with its instances.
+    // With a specifier, a unit is analyzed under its own name, which a template shares with its
+    // instances.
     const names = ["many@", "many@a", "many@b", "many", "more", "most", "least", "last"];
     const apply = (name: string, index: number) => {
       const lines = [`# ${name}${index < 5 ? " %n" : ""}`, "[Service]", "ExecStart=/bin/true"];

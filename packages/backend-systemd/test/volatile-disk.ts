@@ -1,4 +1,7 @@
-/** Patches `node:fs/promises` to report each write step of a store, and to simulate what a power loss could leave. */
+/**
+ * Patches `node:fs/promises` to report each write step of a store, and to simulate what a power
+ * loss could leave.
+ */
 
 import fs from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
@@ -18,7 +21,10 @@ export function follow(directory: string, step: StoreContext["step"]): void {
   steps.set(directory, step);
 }
 
-/** Removes unsynced changes from a copy of a store. Every second call keeps the directory entries, whose files may be torn. */
+/**
+ * Removes unsynced changes from a copy of a store. Every second call keeps the directory entries,
+ * whose files may be torn.
+ */
 export function losePower(directory: string, copy: string): void {
   const inCopy = (path: string): string => join(copy, relative(directory, path));
   for (const path of dirty) if (path.startsWith(directory)) fs.writeFileSync(inCopy(path), "");

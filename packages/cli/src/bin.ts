@@ -1,5 +1,8 @@
 #!/usr/bin/env node
-/** The `engenho` command. It has no static imports, because an old Node would fail on them before the version check. */
+/**
+ * The `engenho` command. It has no static imports, because an old Node would fail on them before
+ * the version check.
+ */
 
 const [major = 0, minor = 0] = process.versions.node.split(".").map(Number);
 

@@ -9,12 +9,18 @@ export interface Terminal {
   readonly print: (line: string) => void;
   /** Writes a message to standard error. */
   readonly log: (line: string) => void;
-  /** Replaces the progress line, or clears it if `line` is empty. Missing if standard error is not a terminal. */
+  /**
+   * Replaces the progress line, or clears it if `line` is empty. Missing if standard error is not a
+   * terminal.
+   */
   readonly status?: (line: string) => void;
   readonly environment: NodeJS.ProcessEnv;
   /** The values of `--backend`. */
   readonly backends?: readonly string[];
-  /** Resolves on the first Ctrl-C or termination signal. Until a command calls it, a signal terminates the process at once. */
+  /**
+   * Resolves on the first Ctrl-C or termination signal. Until a command calls it, a signal
+   * terminates the process at once.
+   */
   readonly untilInterrupted: () => Promise<void>;
 }
 

@@ -83,7 +83,8 @@ describe.skipIf(program === undefined)("Kubernetes' storage tests", () => {
   const cases = Object.keys(stores).flatMap((store) => names.map((name) => ({ name, store })));
   const limit = { timeout: 330_000 };
 
-  // These two fail if they take more than a few seconds, so they do not share the cores with the others.
+  // These two fail if they take more than a few seconds, so they do not share the cores with the
+  // others.
   const isTimed = ({ name }: Case): boolean => ["Get", "WatcherTimeout"].includes(name);
   test.for(cases.filter(isTimed))("$name passes on $store", limit, expectToPass);
 

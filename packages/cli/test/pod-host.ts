@@ -1,4 +1,7 @@
-/** A test machine with systemd and podman, on which the command, kubectl and kube-controller-manager run as a user runs them. */
+/**
+ * A test machine with systemd and podman, on which the command, kubectl and kube-controller-manager
+ * run as a user runs them.
+ */
 
 import { symlink, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";

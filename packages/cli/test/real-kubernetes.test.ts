@@ -1,4 +1,7 @@
-/** A real kube-apiserver and its controllers on a mix, through `engenho serve`. The tests share one cluster, in order. */
+/**
+ * A real kube-apiserver and its controllers on a mix, through `engenho serve`. The tests share one
+ * cluster, in order.
+ */
 
 import { execFileSync } from "node:child_process";
 import { once } from "node:events";

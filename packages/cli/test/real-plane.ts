@@ -1,4 +1,6 @@
-/** Runs `engenho serve` for etcd as a real process, and talks to the kube-apiserver on top of it. */
+/**
+ * Runs `engenho serve` for etcd as a real process, and talks to the kube-apiserver on top of it.
+ */
 
 import type { IncomingMessage } from "node:http";
 import { request } from "node:https";

@@ -1,4 +1,7 @@
-/** Units with settings that systemd 258 removed. The command runs inside a machine with a current systemd. */
+/**
+ * Units with settings that systemd 258 removed. The command runs inside a machine with a current
+ * systemd.
+ */
 
 import fs from "node:fs";
 import { dirname, join } from "node:path";

@@ -1,4 +1,7 @@
-/** `engenho serve systemd:pods` on a real systemd, with the real kubectl and kube-controller-manager. */
+/**
+ * `engenho serve systemd:pods` on a real systemd, with the real kubectl and
+ * kube-controller-manager.
+ */
 
 import { kubeControllerManager, kubectl, serverForTests, systemdProblem } from "@engenho/testbed";
 import { expect, test } from "vitest";

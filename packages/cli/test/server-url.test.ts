@@ -1,4 +1,6 @@
-/** Commands that reach a running `engenho serve` through its URL, with and without TLS and a token. */
+/**
+ * Commands that reach a running `engenho serve` through its URL, with and without TLS and a token.
+ */
 
 import { X509Certificate } from "node:crypto";
 import { writeFile } from "node:fs/promises";
@@ -23,7 +25,10 @@ async function serve(...args: readonly string[]) {
   return { ...server, url, kubeconfig: await server.shows(/KUBECONFIG=(\S+)/) };
 }
 
-/** Writes a certificate, its key, another key and token files, and returns a function that gives their paths. */
+/**
+ * Writes a certificate, its key, another key and token files, and returns a function that gives
+ * their paths.
+ */
 async function credentialFiles(): Promise<(name: string) => string> {
   const directory = await directoryWith({
     ...selfSignedCertificate(["127.0.0.1"]),

@@ -1,4 +1,7 @@
-/** The command on a real systemd. It runs inside the machine, where `systemd:` is that machine's systemd. */
+/**
+ * The command on a real systemd. It runs inside the machine, where `systemd:` is that machine's
+ * systemd.
+ */
 
 import fs from "node:fs";
 import { dirname, join } from "node:path";

@@ -1,4 +1,7 @@
-/** The suite accepts twenty correct backends, each of which takes one or two freedoms of the contract to the extreme. */
+/**
+ * The suite accepts twenty correct backends, each of which takes one or two freedoms of the
+ * contract to the extreme.
+ */
 
 import { globSync } from "node:fs";
 import { expect, test } from "vitest";
@@ -21,7 +24,10 @@ const files = globSync("[0-9]*.ts", { cwd: `${import.meta.dirname}/correct` }).t
 
 const isSoak = process.env["SOAK"] === "true";
 
-/** The backends, by number, that are unusual in each profile. A soak run tests every backend in all profiles. */
+/**
+ * The backends, by number, that are unusual in each profile. A soak run tests every backend in all
+ * profiles.
+ */
 const oddIn: Readonly<Record<Profile, readonly number[]>> = {
   core: [1, 2, 3, 4, 5, 6, 8, 9, 19, 20],
   watch: [1, 2, 4, 5, 13, 14, 18],

@@ -1,4 +1,6 @@
-/** A backend with unusual but valid capabilities conforms, or the suite says that it cannot test it. */
+/**
+ * A backend with unusual but valid capabilities conforms, or the suite says that it cannot test it.
+ */
 
 import { type BackendOptions, createInMemoryBackend } from "@engenho/sdk";
 import { expect, test } from "vitest";
@@ -9,7 +11,10 @@ type Declared = NonNullable<BackendOptions["capabilities"]>;
 
 const isSoak = process.env["SOAK"] === "true";
 
-/** These capabilities decide which manifests the suite generates. The core profile and the stress scenarios cover all of them. */
+/**
+ * These capabilities decide which manifests the suite generates. The core profile and the stress
+ * scenarios cover all of them.
+ */
 const requested = requirements.filter(
   ({ profile, isBroad }) => isSoak || profile === "core" || isBroad,
 );

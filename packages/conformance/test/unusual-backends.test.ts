@@ -12,7 +12,9 @@ import { unorderedWatches } from "./support/unusual/unordered-watches.ts";
 
 const isSoak = process.env["SOAK"] === "true";
 
-/** @param bearsOn The requirements that the unusual behavior affects. A soak run uses all of them. */
+/**
+ * @param bearsOn The requirements that the unusual behavior affects. A soak run uses all of them.
+ */
 async function failuresOf(subject: Subject, bearsOn: string): Promise<readonly string[]> {
   const { errors, requirements: result } = await runAll(requirements, subject, {
     thoroughSeconds: 0.3,

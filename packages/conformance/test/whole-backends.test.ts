@@ -1,4 +1,7 @@
-/** Backends written without createBackend. The suite allows what the specification allows, and finds the rest. */
+/**
+ * Backends written without createBackend. The suite allows what the specification allows, and finds
+ * the rest.
+ */
 
 import {
   BackendError,

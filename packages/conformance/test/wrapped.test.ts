@@ -1,4 +1,7 @@
-/** The suite through wrappers: one that keeps the contract passes, one that loses something does not. */
+/**
+ * The suite through wrappers: one that keeps the contract passes, one that loses something does
+ * not.
+ */
 
 import { followVerbs, followWatches, traceBackend } from "@engenho/sdk/tracing";
 import { describe, expect, test, vi } from "vitest";

@@ -23,7 +23,10 @@ import { OutsideWrites } from "./storage/outside-writes.ts";
 export interface EtcdFace extends AsyncDisposable {
   /** The value for `--etcd-servers`, such as `http://127.0.0.1:2379`. */
   readonly url: string;
-  /** The storage flags for kube-apiserver. With `tls`, add `--etcd-cafile`, `--etcd-certfile` and `--etcd-keyfile`. */
+  /**
+   * The storage flags for kube-apiserver. With `tls`, add `--etcd-cafile`, `--etcd-certfile` and
+   * `--etcd-keyfile`.
+   */
   readonly apiServerFlags: readonly string[];
   /** Closes every connection. The store stays open. Safe to call more than once. */
   close(): Promise<void>;
@@ -33,7 +36,10 @@ const defaultMaxBytes = 2 * 2 ** 30;
 
 /** How often keys are expired and outside writes are published. */
 const upkeepMs = 250;
-/** How often watchers get progress, which kube-apiserver turns into bookmarks. It is kubeadm's value. */
+/**
+ * How often watchers get progress, which kube-apiserver turns into bookmarks. It is kubeadm's
+ * value.
+ */
 const progressMs = 5_000;
 /** How often new kinds and failed watches are looked for. */
 const rewatchMs = 2_000;
@@ -42,12 +48,12 @@ const rewatchMs = 2_000;
 const served = new WeakSet<StoreBackend>();
 
 /**
- * Serves the store to kube-apiserver, and resolves once it is loaded. On a shared store, a face that is
- * already running stops.
+ * Serves the store to kube-apiserver, and resolves once it is loaded. On a shared store, a face
+ * that is already running stops.
  *
  * @throws TypeError If the options are invalid or unsafe.
- * @throws BackendError `unsupported` if the store lacks a needed capability, `locked` if a face already serves this
- *   handle, `conflict` if the port is in use, and the store's own errors.
+ * @throws BackendError `unsupported` if the store lacks a needed capability, `locked` if a face
+ *   already serves this handle, `conflict` if the port is in use, and the store's own errors.
  * @example
  * const face = await createEtcdFace(store, { port: 2379 });
  * console.log(`kube-apiserver ${face.apiServerFlags.join(" ")}`);

@@ -8,7 +8,10 @@ export interface EtcdFaceTls {
   readonly cert: string;
   /** The certificate's private key. It must not be encrypted. */
   readonly key: string;
-  /** The authority that signs clients' certificates. Every client with such a certificate may do everything. */
+  /**
+   * The authority that signs clients' certificates. Every client with such a certificate may do
+   * everything.
+   */
   readonly clientCa: string;
 }
 
@@ -16,9 +19,14 @@ export interface EtcdFaceTls {
 export interface EtcdFaceOptions {
   /** Default: a free port. */
   readonly port?: number;
-  /** The address to listen on. Default: `127.0.0.1`. An address other than loopback requires `tls`. */
+  /**
+   * The address to listen on. Default: `127.0.0.1`. An address other than loopback requires `tls`.
+   */
   readonly host?: string;
-  /** Turns on TLS, and requires a certificate from each client. Default: any local process may do everything. */
+  /**
+   * Turns on TLS, and requires a certificate from each client. Default: any local process may do
+   * everything.
+   */
   readonly tls?: EtcdFaceTls;
   /** kube-apiserver's `--etcd-prefix`. Default: `/registry`. */
   readonly prefix?: string;

@@ -1,4 +1,7 @@
-/** Sends the same random calls to the face and to real etcd. The answers must agree, apart from the numbers of revisions. */
+/**
+ * Sends the same random calls to the face and to real etcd. The answers must agree, apart from the
+ * numbers of revisions.
+ */
 
 import { createFsBackend } from "@engenho/backend-fs";
 import type { Draft } from "@engenho/sdk/internal";
@@ -173,7 +176,8 @@ class Side {
   }
 
   async #startWatch(request: Step & { call: "watch" }): Promise<unknown> {
-    // etcd sends no progress for a watch in the future. At the compacted revision the face differs on purpose.
+    // etcd sends no progress for a watch in the future. At the compacted revision the face differs
+    // on purpose.
     const wanted = Math.min(this.#at(request.age), this.#revision);
     const isAtCompaction = wanted !== 0 && wanted === this.#compacted;
     const startRevision = isAtCompaction ? 0 : wanted;

@@ -1,4 +1,7 @@
-/** Generated and damaged requests. Each must be answered or refused with a status that blames the client. */
+/**
+ * Generated and damaged requests. Each must be answered or refused with a status that blames the
+ * client.
+ */
 
 import fc from "fast-check";
 import { expect, test } from "vitest";
@@ -36,7 +39,10 @@ const requests = [
   ],
 ] as const;
 
-/** Replaces a few bytes of a message, and corrects its prefix so that the damage reaches the decoder. */
+/**
+ * Replaces a few bytes of a message, and corrects its prefix so that the damage reaches the
+ * decoder.
+ */
 function damaged(request: Buffer): fc.Arbitrary<Buffer> {
   const edit = fc.record({
     at: fc.integer({ min: framePrefixBytes, max: request.length }),

@@ -1,4 +1,7 @@
-/** What the differential test cannot compare with etcd: refusals, limits, leases, health and metrics. */
+/**
+ * What the differential test cannot compare with etcd: refusals, limits, leases, health and
+ * metrics.
+ */
 
 import { once } from "node:events";
 import { constants } from "node:http2";

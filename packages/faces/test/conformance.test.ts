@@ -14,10 +14,14 @@ test("etcd is available", ({ skip }) => {
 
 const isSoak = process.env["SOAK"] === "true";
 
-/** Opening, closing, capabilities, external writes and the first five of each profile. scattered.test.ts runs everything in memory. */
+/**
+ * Opening, closing, capabilities, external writes and the first five of each profile.
+ * scattered.test.ts runs everything in memory.
+ */
 const onRealParts = /^(CORE-(0[01]|1)|EXT-|[A-Z]+-00[1-5])/;
 
-// Each part is tested at full size in its own package. This run checks that together they behave as one store.
+// Each part is tested at full size in its own package. This run checks that together they behave as
+// one store.
 if (server !== undefined)
   conformance((await import("../conformance.ts")).default, {
     seed: Number(process.env["SEED"]),

@@ -26,7 +26,10 @@ function apiResource(kind: string, namespaced: boolean): ApiResource {
   return { group: "", versions: ["v1"], kind, referenceKind: kind, namespaced, ...names };
 }
 
-/** An in-memory store that declares the capabilities of a cluster whose context has the namespace `team`. */
+/**
+ * An in-memory store that declares the capabilities of a cluster whose context has the namespace
+ * `team`.
+ */
 async function cluster(members: Partial<StoreBackend> = {}): Promise<StoreBackend> {
   const store = await memory("cluster", {
     formats: ["yaml", "json"],

@@ -1,4 +1,7 @@
-/** Runs the conformance suite on two in-memory mixes: one spread over three parts, and one with a part that accepts only jobs. */
+/**
+ * Runs the conformance suite on two in-memory mixes: one spread over three parts, and one with a
+ * part that accepts only jobs.
+ */
 
 import { defineSubject, requirements } from "@engenho/conformance";
 import { conformance } from "@engenho/conformance/vitest";

@@ -1,4 +1,7 @@
-/** Mixes that spread resources over their parts by name. The suite mostly uses one namespace, so ordinary routes would not split it. */
+/**
+ * Mixes that spread resources over their parts by name. The suite mostly uses one namespace, so
+ * ordinary routes would not split it.
+ */
 
 import {
   createAdapterRegistry,

@@ -1,4 +1,7 @@
-/** The optional parts of the contract in a mix: selectors, pages, kinds, preconditions per kind, and no positions. */
+/**
+ * The optional parts of the contract in a mix: selectors, pages, kinds, preconditions per kind, and
+ * no positions.
+ */
 
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";

@@ -1,9 +1,15 @@
-/** Reads the structs of a Go package of Kubernetes' API: numbers, names, types, and how their lists merge. */
+/**
+ * Reads the structs of a Go package of Kubernetes' API: numbers, names, types, and how their lists
+ * merge.
+ */
 
 import { globSync, readFileSync } from "node:fs";
 
 export interface GoType {
-  /** `number:name:type`, followed by the merge rules. `*` before the type marks a pointer, and `?` an `omitempty` field. */
+  /**
+   * `number:name:type`, followed by the merge rules. `*` before the type marks a pointer, and `?`
+   * an `omitempty` field.
+   */
   readonly fields: readonly string[];
   /** The types of its fields. */
   readonly references: readonly string[];

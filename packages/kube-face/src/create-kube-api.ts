@@ -1,4 +1,7 @@
-/** The Kubernetes API of a store, without a port: for use in this process, or in an existing HTTP server. */
+/**
+ * The Kubernetes API of a store, without a port: for use in this process, or in an existing HTTP
+ * server.
+ */
 
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Writable } from "node:stream";
@@ -19,11 +22,15 @@ import { Controllers } from "./workloads/controllers.ts";
 
 /** Options of {@link createKubeApi}. */
 export interface KubeApiOptions {
-  /** Refuses to create an object in a namespace that does not exist, as a cluster does. Default: false. */
+  /**
+   * Refuses to create an object in a namespace that does not exist, as a cluster does. Default:
+   * false.
+   */
   readonly requireNamespaces?: boolean;
   /**
-   * Called with the kind when a client writes one of `workloadKinds` to a store that runs Pods, and kube-controller-manager
-   * is not connected. It is called again only after one has connected and left.
+   * Called with the kind when a client writes one of `workloadKinds` to a store that runs Pods, and
+   * kube-controller-manager is not connected. It is called again only after one has connected and
+   * left.
    */
   readonly onMissingController?: (kind: string) => void;
   /**
@@ -45,13 +52,16 @@ export interface KubeApiOptions {
 /** An open Kubernetes API. */
 export interface KubeApi extends AsyncDisposable {
   /**
-   * A request listener for `http.createServer`. It allows every request: your server must authenticate clients and refuse
-   * requests from web pages.
+   * A request listener for `http.createServer`. It allows every request: your server must
+   * authenticate clients and refuse requests from web pages.
    */
   readonly handle: (request: IncomingMessage, response: ServerResponse) => void;
   /** Sends a request from within this process. */
   readonly fetch: (path: string, request?: KubeRequest) => Promise<Response>;
-  /** Like `fetch`, but waits for the whole body and returns it as text. It is faster, because it creates no `Response`. */
+  /**
+   * Like `fetch`, but waits for the whole body and returns it as text. It is faster, because it
+   * creates no `Response`.
+   */
   readonly send: (path: string, request?: KubeRequest) => Promise<KubeReply>;
   /** Ends every watch. The store stays open. Safe to call more than once. */
   close(): Promise<void>;

@@ -16,15 +16,18 @@ import { kubeconfigOf } from "./kubeconfig.ts";
 export interface KubeFace extends AsyncDisposable {
   /** The value for `kubectl --server`, such as `http://127.0.0.1:8001`. */
   readonly url: string;
-  /** A complete kubeconfig, including the token. If `host` is a wildcard such as `0.0.0.0`, replace it in `server` with a name that remote clients can reach. */
+  /**
+   * A complete kubeconfig, including the token. If `host` is a wildcard such as `0.0.0.0`, replace
+   * it in `server` with a name that remote clients can reach.
+   */
   readonly kubeconfig: string;
   /** Closes every connection. The store stays open. Safe to call more than once. */
   close(): Promise<void>;
 }
 
 /**
- * Serves the store to kubectl and other Kubernetes clients, and resolves once the server is listening. Clients also see
- * what is written to the store directly.
+ * Serves the store to kubectl and other Kubernetes clients, and resolves once the server is
+ * listening. Clients also see what is written to the store directly.
  *
  * @throws TypeError If the options are invalid or unsafe.
  * @throws BackendError `conflict` if the port is in use, `permission_denied`, `unavailable`.
@@ -65,7 +68,8 @@ export async function createKubeFace(
     if (!admit(request, () => responseOn(request, socket))) return;
     serveWebSocket(context, request, socket, head).catch(() => socket.destroy());
   });
-  // Clients keep idle connections longer than Node's default, and would send requests on closed ones.
+  // Clients keep idle connections longer than Node's default, and would send requests on closed
+  // ones.
   server.keepAliveTimeout = 120_000;
   // Node tracks a TLS connection only after its handshake, so close() needs its own list.
   const sockets = new Set<Socket>();

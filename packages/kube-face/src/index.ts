@@ -1,4 +1,6 @@
-/** The Kubernetes API over any store, so that kubectl works on a directory, in memory or on etcd. */
+/**
+ * The Kubernetes API over any store, so that kubectl works on a directory, in memory or on etcd.
+ */
 
 export { createKubeApi, type KubeApi, type KubeApiOptions } from "./create-kube-api.ts";
 export { createKubeFace, type KubeFace } from "./create-kube-face.ts";

@@ -6,7 +6,10 @@ import type { KubeApiOptions } from "./create-kube-api.ts";
 export interface KubeFaceOptions extends KubeApiOptions {
   /** Default: a free port. */
   readonly port?: number;
-  /** The address to listen on. Default: `127.0.0.1`. An address other than loopback requires `tls` and `token`. */
+  /**
+   * The address to listen on. Default: `127.0.0.1`. An address other than loopback requires `tls`
+   * and `token`.
+   */
   readonly host?: string;
   /** The server's certificate and key, in PEM format. Default: plain HTTP. */
   readonly tls?: {
@@ -15,13 +18,18 @@ export interface KubeFaceOptions extends KubeApiOptions {
     /** Must not be encrypted. */
     readonly key: string;
   };
-  /** The bearer token that clients must send. Requires `tls`. Default: any client that can reach the port may do everything. */
+  /**
+   * The bearer token that clients must send. Requires `tls`. Default: any client that can reach the
+   * port may do everything.
+   */
   readonly token?: string;
 }
 
 const loopback = new Set(["127.0.0.1", "::1", "localhost"]);
 
-/** @throws TypeError If the options would expose the store to the network, or lock out every client. */
+/**
+ * @throws TypeError If the options would expose the store to the network, or lock out every client.
+ */
 export function checkOptions({ host = "127.0.0.1", tls, token }: KubeFaceOptions): void {
   if (token !== undefined && tls === undefined) {
     throw new TypeError(

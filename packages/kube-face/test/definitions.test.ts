@@ -1,4 +1,7 @@
-/** Definitions, where this server cannot do as a cluster does or the comparison with one does not reach. */
+/**
+ * Definitions, where this server cannot do as a cluster does or the comparison with one does not
+ * reach.
+ */
 
 import { expect, test } from "vitest";
 import { compileJsonPath, unsupportedStep } from "../src/tables/json-path.ts";

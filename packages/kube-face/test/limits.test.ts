@@ -1,6 +1,6 @@
 /**
- * No request can stop or stall the server. The large inputs here take minutes with quadratic algorithms, so they would run
- * into the test timeout.
+ * No request can stop or stall the server. The large inputs here take minutes with quadratic
+ * algorithms, so they would run into the test timeout.
  */
 
 import { expect, test } from "vitest";

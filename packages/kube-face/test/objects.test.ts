@@ -1,4 +1,7 @@
-/** Writes are conditional on what the client saw, and the store keeps manifests as they were applied. */
+/**
+ * Writes are conditional on what the client saw, and the store keeps manifests as they were
+ * applied.
+ */
 
 import { createInMemoryBackend } from "@engenho/sdk";
 import { expect, test } from "vitest";

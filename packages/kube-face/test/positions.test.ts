@@ -1,4 +1,7 @@
-/** If a store has positions, they are the resourceVersions, so they are valid on every server of that store. */
+/**
+ * If a store has positions, they are the resourceVersions, so they are valid on every server of
+ * that store.
+ */
 
 import { createRaftBackend } from "@engenho/backend-raft";
 import { etcd, type EtcdCluster, serverForTests, startEtcd } from "@engenho/testbed";

@@ -1,6 +1,9 @@
 /** A fake clock that tests advance by hand. */
 
-/** This many turns of the event loop complete all work that waits for neither a timer nor another process. */
+/**
+ * This many turns of the event loop complete all work that waits for neither a timer nor another
+ * process.
+ */
 const turnsToSettle = 5;
 
 interface Timer {
@@ -34,13 +37,19 @@ export class ManualClock {
     this.#timers.delete(timer as Timer);
   }
 
-  /** Advances the clock. Timers fire in order, each after the promises from the previous one have settled. */
+  /**
+   * Advances the clock. Timers fire in order, each after the promises from the previous one have
+   * settled.
+   */
   move(ms: number): Promise<void> {
     this.#moving = this.#moving.then(() => this.#pass(ms));
     return this.#moving;
   }
 
-  /** Waits until a timer is due within `ms`. Use it when the code under test sets the timer only after real I/O. */
+  /**
+   * Waits until a timer is due within `ms`. Use it when the code under test sets the timer only
+   * after real I/O.
+   */
   async due(ms: number): Promise<void> {
     for (let next = this.#next(); next === undefined || next.at > this.#now + ms;) {
       await turn();
@@ -49,8 +58,8 @@ export class ManualClock {
   }
 
   /**
-   * Advances the clock continuously, for tests with real servers. It follows real time, except while this process is stalled.
-   * Returns a function that stops it.
+   * Advances the clock continuously, for tests with real servers. It follows real time, except
+   * while this process is stalled. Returns a function that stops it.
    */
   run(): () => void {
     let isRunning = true;

@@ -1,4 +1,7 @@
-/** However a test process ends, its servers leave no process, file, mount or network interface behind. */
+/**
+ * However a test process ends, its servers leave no process, file, mount or network interface
+ * behind.
+ */
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -58,7 +61,8 @@ describe.skipIf(server === undefined)("three members, one of them paused", () =>
   test.skipIf(noNetwork !== undefined)("are gone with their network after SIGKILL", async () => {
     const { child, directory, endpoints } = await startChild("namespaces");
     const subnet = new URL(endpoints[0] ?? "").hostname.replace(/\d+$/, "");
-    // Node's networkInterfaces() omits an interface until the kernel marks it as running, which can take a second.
+    // Node's networkInterfaces() omits an interface until the kernel marks it as running, which can
+    // take a second.
     const ours = async (): Promise<boolean> =>
       (await mustRun("ip", ["-oneline", "address"])).includes(` ${subnet}`);
     expect(await ours()).toBe(true);

@@ -1,4 +1,6 @@
-/** Finds what a module imports, in every way TypeScript has: values, types, re-exports, `import()`. */
+/**
+ * Finds what a module imports, in every way TypeScript has: values, types, re-exports, `import()`.
+ */
 
 import { type StringLiteral, Visitor, parseSync } from "oxc-parser";
 
@@ -9,7 +11,9 @@ export interface Import {
   readonly line: number;
 }
 
-/** Throws an `Error` for a file that does not parse. An `import()` of a computed name is not found. */
+/**
+ * Throws an `Error` for a file that does not parse. An `import()` of a computed name is not found.
+ */
 export function importsOf(path: string, text: string): readonly Import[] {
   const imports: Import[] = [];
   const add = (source: StringLiteral | null): void => {

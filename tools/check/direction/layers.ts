@@ -17,7 +17,10 @@ const SDK = "@engenho/sdk";
 const CONFORMANCE = "@engenho/conformance";
 const TESTBED = "@engenho/testbed";
 
-/** sdk: `contract ← reference ← codec ← adapters ← backend ← memory, stub`, on any JavaScript engine; files, sealed, tracing on Node. */
+/**
+ * sdk: `contract ← reference ← codec ← adapters ← backend ← memory, stub`, on any JavaScript
+ * engine; files, sealed, tracing on Node.
+ */
 const contract = ["sdk/contract"];
 const reference = [...contract, "sdk/reference"];
 const codec = [...reference, "sdk/codec"];

@@ -1,5 +1,6 @@
 /**
- * `engenho-fs bless`: saves a directory's probe results as a profile that later opens are checked against.
+ * `engenho-fs bless`: saves a directory's probe results as a profile that later opens are checked
+ * against.
  */
 
 import { lstat, realpath } from "node:fs/promises";
@@ -14,8 +15,8 @@ import { existingDirectory, probeRoot } from "./probe-root.ts";
 import { writeAtomically } from "./write-atomically.ts";
 
 /**
- * Fails if the filesystem is unsupported or the profile would be inside the root. Overwrites only an existing
- * profile, and only with `--force`.
+ * Fails if the filesystem is unsupported or the profile would be inside the root. Overwrites only
+ * an existing profile, and only with `--force`.
  */
 export const bless: Command = {
   name: "bless",
@@ -27,7 +28,8 @@ export const bless: Command = {
     const { target, exists } = await targetOf(profile, root, force);
     const evidence = await probeRoot(root);
     const admission = admit(root, evidence, durability);
-    // If a file has appeared at the target in the meantime, it may not be a profile: do not replace it.
+    // If a file has appeared at the target in the meantime, it may not be a profile: do not replace
+    // it.
     await writeAtomically(target, encodeProfile(profileOf(evidence, admission)), exists);
     return {
       status: 0,
@@ -42,8 +44,8 @@ export const bless: Command = {
 };
 
 /**
- * Validates the profile path. Returns the real path to write, following a symbolic link, and whether it
- * exists.
+ * Validates the profile path. Returns the real path to write, following a symbolic link, and
+ * whether it exists.
  */
 async function targetOf(
   profile: string,

@@ -1,4 +1,6 @@
-/** `engenho-fs doctor`: runs every check on a root, even while another process has the store open. */
+/**
+ * `engenho-fs doctor`: runs every check on a root, even while another process has the store open.
+ */
 
 import { UsageError } from "@engenho/sdk/internal";
 import type { CommandResult, Command } from "./command.ts";

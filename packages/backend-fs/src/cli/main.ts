@@ -13,7 +13,10 @@ export interface Output {
   readonly paint: Paint;
 }
 
-/** Error codes that mean the check failed (exit status 1). Any other code means it could not be run (2). */
+/**
+ * Error codes that mean the check failed (exit status 1). Any other code means it could not be run
+ * (2).
+ */
 const checkFailedCodes: ReadonlySet<string> = new Set([
   "unsupported",
   "profile_invalid",

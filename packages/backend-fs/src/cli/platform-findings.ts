@@ -1,4 +1,7 @@
-/** The filesystem checks of `doctor`: probe results, supported durability, and comparison with a profile. */
+/**
+ * The filesystem checks of `doctor`: probe results, supported durability, and comparison with a
+ * profile.
+ */
 
 import { BackendError } from "@engenho/sdk";
 import { obstacles, defaultDurability } from "../evidence/admission.ts";
@@ -13,7 +16,8 @@ import { platformSections } from "./platform-sections.ts";
 import { probeRoot } from "./probe-root.ts";
 
 /**
- * Errors that prevent probing but not reading the store: it is open elsewhere, read-only, or on a full disk.
+ * Errors that prevent probing but not reading the store: it is open elsewhere, read-only, or on a
+ * full disk.
  */
 const probeBlockers: ReadonlySet<string> = new Set([
   "locked",

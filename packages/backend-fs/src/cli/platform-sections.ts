@@ -5,8 +5,8 @@ import type { PlatformEvidence, StorePathEvidence } from "../evidence/platform-e
 import type { Fact, Mark, Section } from "./layout-lines.ts";
 
 /**
- * The status of each probe value that is a warning or a failure; all other values pass. A key of the form
- * `<fact> <value>` takes precedence over the bare value.
+ * The status of each probe value that is a warning or a failure; all other values pass. A key of
+ * the form `<fact> <value>` takes precedence over the bare value.
  */
 const marks: Readonly<Record<string, Mark>> = {
   memory: "note",

@@ -10,8 +10,8 @@ import { lockRoot } from "../root-lock.ts";
 /**
  * Probes an existing directory. Leaves a `_lock` file in it, which is never removed.
  *
- * @throws BackendError `locked` while a store is open there, `not_found`, or `conflict` if it is not a
- * directory.
+ * @throws BackendError `locked` while a store is open there, `not_found`, or `conflict` if it is
+ *   not a directory.
  */
 export async function probeRoot(root: string): Promise<PlatformEvidence> {
   const location = await existingDirectory(root);

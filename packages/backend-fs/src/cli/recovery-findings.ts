@@ -1,5 +1,6 @@
 /**
- * Checks, without changing anything, whether the next open could recover an interrupted restore or journal.
+ * Checks, without changing anything, whether the next open could recover an interrupted restore or
+ * journal.
  */
 
 import { access, constants, realpath } from "node:fs/promises";
@@ -43,7 +44,9 @@ export async function recoveryFindings(
   return { problems, unknown };
 }
 
-/** A user without write access is not the store's owner, so their permission errors predict nothing. */
+/**
+ * A user without write access is not the store's owner, so their permission errors predict nothing.
+ */
 function mayWrite(root: string): Promise<boolean> {
   return access(root, constants.W_OK).then(
     () => true,

@@ -1,4 +1,7 @@
-/** The store checks of `doctor`: resource count, corrupt and skipped files, and pending recovery work. */
+/**
+ * The store checks of `doctor`: resource count, corrupt and skipped files, and pending recovery
+ * work.
+ */
 
 import { BackendError, type StoreBackend } from "@engenho/sdk";
 import type { SkippedFiles } from "../load-tree.ts";
@@ -62,8 +65,8 @@ export async function storeFindings(root: string): Promise<Findings> {
 }
 
 /**
- * Reports a store that failed to open. A missing store is a problem, because the path is wrong or a disk is
- * not mounted. An unreadable store may be healthy, so its state is reported as unknown.
+ * Reports a store that failed to open. A missing store is a problem, because the path is wrong or a
+ * disk is not mounted. An unreadable store may be healthy, so its state is reported as unknown.
  */
 function noStore({ code, reason }: BackendError): Findings {
   const isUnknown = code === "permission_denied" || code === "unavailable";

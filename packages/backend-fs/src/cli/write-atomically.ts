@@ -8,12 +8,12 @@ import { fsError } from "../fs-error.ts";
 import { isWindows } from "../windows.ts";
 
 /**
- * Writes a temporary file, fsyncs it, then gives it the final name. A crash may leave `{path}.{pid}.tmp`
- * behind.
+ * Writes a temporary file, fsyncs it, then gives it the final name. A crash may leave
+ * `{path}.{pid}.tmp` behind.
  *
  * @param replaces Whether to replace an existing file.
- * @throws BackendError `conflict` if the path exists and `replaces` is false, `permission_denied` or
- * `no_space`.
+ * @throws BackendError `conflict` if the path exists and `replaces` is false, `permission_denied`
+ *   or `no_space`.
  */
 export async function writeAtomically(
   path: string,
@@ -48,7 +48,10 @@ export async function writeAtomically(
 /** The errors with which filesystems such as FAT report that they have no hard links. */
 const noLinks: ReadonlySet<string> = new Set(["EPERM", "ENOSYS", "ENOTSUP", "EOPNOTSUPP"]);
 
-/** Gives a file its final name, failing with EEXIST if that name is taken. A plain rename would overwrite. */
+/**
+ * Gives a file its final name, failing with EEXIST if that name is taken. A plain rename would
+ * overwrite.
+ */
 async function linkWithoutReplacing(temporary: string, path: string): Promise<void> {
   try {
     await link(temporary, path);

@@ -25,9 +25,9 @@ export interface Append<R> {
 }
 
 /**
- * Appends all records after the appends already in flight. Returns undefined if nothing was appended, because
- * one of the changes is blocked or an earlier append failed. The caller then uses {@link appendExclusive} to get
- * a result for each change.
+ * Appends all records after the appends already in flight. Returns undefined if nothing was
+ * appended, because one of the changes is blocked or an earlier append failed. The caller then uses
+ * {@link appendExclusive} to get a result for each change.
  *
  * @param runner Must run jobs in submission order.
  * @param durable Directories whose entry in their parent is durable. This function adds to the set.
@@ -55,8 +55,8 @@ export async function appendPipelined<R>(
 }
 
 /**
- * Appends the records of the changes that are not blocked. No other append may be in flight. The parameters
- * are those of {@link appendPipelined}.
+ * Appends the records of the changes that are not blocked. No other append may be in flight. The
+ * parameters are those of {@link appendPipelined}.
  */
 export async function appendExclusive<R>(
   runner: JobRunner,

@@ -1,6 +1,6 @@
 /**
- * Commits a batch of changes in three phases: create directories, write temporary files, rename them into
- * place.
+ * Commits a batch of changes in three phases: create directories, write temporary files, rename
+ * them into place.
  */
 
 import { posix } from "node:path";
@@ -86,8 +86,8 @@ async function runPhases(
       results = await runner.run(planned.map(({ job }) => job));
     } catch (error) {
       if (!BackendError.is(error)) throw error;
-      // No worker thread could run these jobs. Earlier attempts may have committed other changes of the
-      // batch.
+      // No worker thread could run these jobs. Earlier attempts may have committed other changes of
+      // the batch.
       batch.refuse(steps, error);
       return;
     }
@@ -140,7 +140,9 @@ class Batch {
     return steps.filter(({ index }) => this.#problems[index] === undefined);
   }
 
-  /** The steps that had no effect because a directory was removed after it was checked or created. */
+  /**
+   * The steps that had no effect because a directory was removed after it was checked or created.
+   */
   missedDirectories(steps: readonly Step[]): readonly Step[] {
     if (this.#failure !== undefined) return [];
     return steps.filter(({ index }) => {
@@ -150,8 +152,8 @@ class Batch {
   }
 
   /**
-   * Clears the problems of steps before a retry. Their directories may have been recreated, so they no longer
-   * count as durable.
+   * Clears the problems of steps before a retry. Their directories may have been recreated, so they
+   * no longer count as durable.
    */
   resetForRetry(steps: readonly Step[]): void {
     for (const { index, change, temporary } of steps) {

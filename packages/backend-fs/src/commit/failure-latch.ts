@@ -6,8 +6,8 @@ import { problemError } from "../fs-error.ts";
 import type { TreeProblem } from "./tree-problem.ts";
 
 /**
- * The failure latch of one open tree. A failed fsync trips it permanently, because the kernel may have
- * dropped any of the cached writes.
+ * The failure latch of one open tree. A failed fsync trips it permanently, because the kernel may
+ * have dropped any of the cached writes.
  */
 export class FailureLatch {
   #failure: StoreFailedError | undefined;
@@ -17,14 +17,18 @@ export class FailureLatch {
     return this.#failure;
   }
 
-  /** Throws if the latch has tripped. The outcome is `none`, because the caller has not started yet. */
+  /**
+   * Throws if the latch has tripped. The outcome is `none`, because the caller has not started yet.
+   */
   assert(): void {
     if (this.#failure === undefined) return;
     const { message, cause } = this.#failure;
     throw new StoreFailedError(message, { cause, outcome: "none" });
   }
 
-  /** Trips the latch unless it has already tripped. Returns the error for the operation in flight. */
+  /**
+   * Trips the latch unless it has already tripped. Returns the error for the operation in flight.
+   */
   fail(message: string, cause: unknown): StoreFailedError {
     return (this.#failure ??= new StoreFailedError(message, { cause }));
   }
@@ -41,7 +45,9 @@ export class FailureLatch {
     return this.fail(`cannot fsync ${path}${inParentheses(errnoOf(error))}`, error);
   }
 
-  /** Awaits work. An unexpected error leaves the disk in an unknown state, so it trips the latch. */
+  /**
+   * Awaits work. An unexpected error leaves the disk in an unknown state, so it trips the latch.
+   */
   async guard<T>(work: Promise<T>): Promise<T> {
     try {
       return await work;

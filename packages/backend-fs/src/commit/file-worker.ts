@@ -1,4 +1,6 @@
-/** The entry point of a worker thread that does file I/O. It answers each request message in order. */
+/**
+ * The entry point of a worker thread that does file I/O. It answers each request message in order.
+ */
 
 import { readdirSync } from "node:fs";
 import { parentPort, workerData } from "node:worker_threads";
@@ -24,8 +26,8 @@ export type WorkerRequest =
   | { readonly jobs: readonly Job[] }
   | { readonly list: string }
   /**
-   * `names` is joined with `/`, which no file name contains. One string is much cheaper to send than an
-   * array.
+   * `names` is joined with `/`, which no file name contains. One string is much cheaper to send
+   * than an array.
    */
   | { readonly directory: string; readonly names: string; readonly limit: number };
 

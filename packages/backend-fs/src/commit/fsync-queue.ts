@@ -1,4 +1,7 @@
-/** Fsyncs files that this store did not write. Requests that arrive during one batch form the next batch. */
+/**
+ * Fsyncs files that this store did not write. Requests that arrive during one batch form the next
+ * batch.
+ */
 
 import { posix } from "node:path";
 import type { DurableTree } from "../durable-tree.ts";

@@ -24,7 +24,10 @@ interface Waiting {
 const maxChanges = 256;
 const maxBytes = 16 * 1024 * 1024;
 
-/** While another batch is in flight, fewer changes than this wait instead of starting their own batch. */
+/**
+ * While another batch is in flight, fewer changes than this wait instead of starting their own
+ * batch.
+ */
 const minBatchSize = 8;
 
 /** Queues changes and commits them in batches. */
@@ -36,7 +39,9 @@ export class GroupCommit {
   /** The number of batches in flight, and of the changes in them. */
   #batches = 0;
   #changes = 0;
-  /** Callers acknowledged in this turn of the event loop that have not yet submitted another change. */
+  /**
+   * Callers acknowledged in this turn of the event loop that have not yet submitted another change.
+   */
   #expectedBack = 0;
 
   /**
@@ -58,8 +63,8 @@ export class GroupCommit {
   }
 
   /**
-   * Starts batches, dividing the active writers evenly among them, so that one batch is prepared while
-   * another waits for the disk.
+   * Starts batches, dividing the active writers evenly among them, so that one batch is prepared
+   * while another waits for the disk.
    */
   #startBatches(): void {
     while (this.#waiting.length > 0 && this.#batches < this.#maxInFlight) {
@@ -76,7 +81,8 @@ export class GroupCommit {
     await this.#commitBatch(batch);
     this.#batches--;
     this.#changes -= batch.length;
-    // Callers of a batch usually write again at once. Wait one turn so that they share the next batch.
+    // Callers of a batch usually write again at once. Wait one turn so that they share the next
+    // batch.
     if (batch.length > 1) {
       this.#expectedBack += batch.length;
       await nextTurn();

@@ -21,8 +21,8 @@ export interface Sentinel {
 }
 
 /**
- * Returns a problem if the root was moved or removed since it was opened. The directory now at that path may
- * belong to another handle.
+ * Returns a problem if the root was moved or removed since it was opened. The directory now at that
+ * path may belong to another handle.
  */
 export async function checkRootReplaced(place: Place): Promise<TreeProblem | undefined> {
   const { root, operations, sentinel } = place;
@@ -53,7 +53,10 @@ export function isDirectory(place: Place, directory: string): Promise<boolean> {
   return exists(place, directory, "a directory");
 }
 
-/** Whether a file exists in an already checked directory. Throws a conflict if it is not a regular file. */
+/**
+ * Whether a file exists in an already checked directory. Throws a conflict if it is not a regular
+ * file.
+ */
 export function hasFile(place: Place, path: string): Promise<boolean> {
   return exists(place, path, "a file");
 }

@@ -18,8 +18,8 @@ import { packJobs } from "./pack-jobs.ts";
 import { type JobPlace, runJobs } from "./run-job.ts";
 
 /**
- * Threads mostly wait for fsync, and a disk serves several at once. On two cores, more threads than this cost
- * more CPU than they gained in throughput.
+ * Threads mostly wait for fsync, and a disk serves several at once. On two cores, more threads than
+ * this cost more CPU than they gained in throughput.
  */
 const maxThreads = 8;
 
@@ -52,8 +52,8 @@ export function inProcessRunner(
 }
 
 /**
- * Runs jobs on worker threads, which start on demand. If the system refuses another thread, the existing ones
- * share the work.
+ * Runs jobs on worker threads, which start on demand. If the system refuses another thread, the
+ * existing ones share the work.
  */
 export function threadRunner(place: WorkerPlace): JobRunner {
   let threads: Thread[] = [];
@@ -87,13 +87,15 @@ export function threadRunner(place: WorkerPlace): JobRunner {
   /** The least busy thread, for work that takes less time than starting a new one. */
   const leastBusy = (): Thread => leastBusyOf(liveThreads()) ?? startThread();
   /**
-   * Runs work on a thread. If the thread fails to start, nothing has happened, so retry on a running thread.
+   * Runs work on a thread. If the thread fails to start, nothing has happened, so retry on a
+   * running thread.
    */
   const runOn = async <T>(thread: Thread, work: (thread: Thread) => Promise<T>): Promise<T> => {
     try {
       return await work(thread);
     } catch (error) {
-      // An ordered runner has no other thread, and an append's buffer was already transferred to this one.
+      // An ordered runner has no other thread, and an append's buffer was already transferred to
+      // this one.
       if (thread.hasStarted || place.inOrder === true) throw error;
       const other = leastBusyOf(liveThreads().filter(({ hasStarted }) => hasStarted));
       if (other === undefined) throw error;
@@ -210,7 +212,8 @@ class Thread {
   }
 
   #ended(error: Error): void {
-    // A thread that never started has done nothing, and a later attempt may succeed: report `unavailable`.
+    // A thread that never started has done nothing, and a later attempt may succeed: report
+    // `unavailable`.
     this.#end ??= this.#hasStarted ? error : cannotStart(error);
     for (const reply of this.#pending.splice(0)) reply.reject(this.#end);
   }

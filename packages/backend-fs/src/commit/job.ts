@@ -1,4 +1,6 @@
-/** Jobs: plain data that describes one phase of a commit, so that it can be sent to a worker thread. */
+/**
+ * Jobs: plain data that describes one phase of a commit, so that it can be sent to a worker thread.
+ */
 
 import type { TreeReader } from "../reading/tree-reader.ts";
 import type { TreeProblem } from "./tree-problem.ts";
@@ -48,8 +50,8 @@ interface Move {
   readonly from: string;
   readonly to: string;
   /**
-   * Whether `from` is a temporary file. If so, its directory is not fsynced, and it is removed if the rename
-   * fails.
+   * Whether `from` is a temporary file. If so, its directory is not fsynced, and it is removed if
+   * the rename fails.
    */
   readonly isTemporary: boolean;
 }
@@ -59,7 +61,8 @@ export interface AppendJob {
   readonly phase: "append";
   readonly path: string;
   /**
-   * The expected length of the file. If it differs, nothing is written and the problem has `isMisplaced` set.
+   * The expected length of the file. If it differs, nothing is written and the problem has
+   * `isMisplaced` set.
    */
   readonly offset: number;
   /** Exactly one item. Its buffer is transferred to the worker. */
@@ -86,9 +89,9 @@ export interface JobRunner extends TreeReader {
   /** The useful number of concurrent jobs. It drops if the system refuses more threads. */
   readonly parallel: number;
   /**
-   * Runs jobs in order and stops at the first one with a failure or a problem. Returns a result for each job
-   * that started. Rejects with `unavailable` or `closed` if no job started; any other rejection means that
-   * the outcome is unknown.
+   * Runs jobs in order and stops at the first one with a failure or a problem. Returns a result for
+   * each job that started. Rejects with `unavailable` or `closed` if no job started; any other
+   * rejection means that the outcome is unknown.
    */
   run(jobs: readonly Job[]): Promise<readonly JobResult[]>;
   /** Stops the worker threads. Call it only when no job is in flight. */

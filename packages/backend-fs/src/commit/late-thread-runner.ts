@@ -8,7 +8,9 @@ import { inProcessRunner, threadRunner } from "./job-runners.ts";
 /** Handling this many files on the calling thread costs about as much as starting the threads. */
 const filesBeforeThreads = 500;
 
-/** Runs the first jobs and reads on the calling thread, and starts threads only for a busy store. */
+/**
+ * Runs the first jobs and reads on the calling thread, and starts threads only for a busy store.
+ */
 export function lateThreadRunner(place: WorkerPlace): JobRunner {
   const threads = threadRunner(place);
   // Two runners would not keep one order.

@@ -1,12 +1,13 @@
 /**
- * Prepares jobs for a worker thread by copying the contents of all new files into one transferable buffer.
+ * Prepares jobs for a worker thread by copying the contents of all new files into one transferable
+ * buffer.
  */
 
 import type { Job } from "./job.ts";
 
 /**
- * Posting a view would clone its whole backing buffer, which may be an entire snapshot. Appends already have
- * a buffer of their own, which is transferred as it is.
+ * Posting a view would clone its whole backing buffer, which may be an entire snapshot. Appends
+ * already have a buffer of their own, which is transferred as it is.
  */
 export function packJobs(jobs: readonly Job[]): {
   readonly jobs: readonly Job[];

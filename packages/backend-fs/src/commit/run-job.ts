@@ -32,7 +32,8 @@ export interface JobPlace extends Place {
 }
 
 /**
- * Runs jobs in order and stops at the first one with a problem. Returns a result for each job that started.
+ * Runs jobs in order and stops at the first one with a problem. Returns a result for each job that
+ * started.
  */
 export async function runJobs(
   place: JobPlace,
@@ -134,7 +135,10 @@ class JobRun {
     return problems;
   }
 
-  /** Writes all files before fsyncing any, so that the first fsync flushes the data of the others too. */
+  /**
+   * Writes all files before fsyncing any, so that the first fsync flushes the data of the others
+   * too.
+   */
   async #createTogether(items: readonly NewFile[]): Promise<(TreeProblem | undefined)[]> {
     const opened = new Map<NewFile, OpenFile>();
     try {
@@ -161,8 +165,9 @@ class JobRun {
   }
 
   /**
-   * Each append extends the file. Preallocating it with zeros was 1.3 times as fast for one writer, but a reader
-   * could then see a record before its predecessor, and the zeros would take space on a full disk.
+   * Each append extends the file. Preallocating it with zeros was 1.3 times as fast for one writer,
+   * but a reader could then see a record before its predecessor, and the zeros would take space on
+   * a full disk.
    */
   #append({ path, offset, items }: AppendJob): Promise<(TreeProblem | undefined)[]> {
     const { operations } = this.#place;
@@ -204,7 +209,10 @@ class JobRun {
     });
   }
 
-  /** Truncates a failed append durably, so that it cannot be replayed as acknowledged after a power loss. */
+  /**
+   * Truncates a failed append durably, so that it cannot be replayed as acknowledged after a power
+   * loss.
+   */
   async #truncate(file: OpenFile, length: number): Promise<void> {
     try {
       await this.#place.operations.truncate(file, length);
@@ -271,8 +279,8 @@ class JobRun {
   }
 
   /**
-   * Opens a directory before anything is modified, so that only the modification and its fsync can fail
-   * later. It is opened even without fsync, because that detects a symbolic link in its place.
+   * Opens a directory before anything is modified, so that only the modification and its fsync can
+   * fail later. It is opened even without fsync, because that detects a symbolic link in its place.
    */
   async #touch(directory: string, touched: Map<string, OpenFile>): Promise<void> {
     if (touched.has(directory)) return;
@@ -293,7 +301,8 @@ class JobRun {
   }
 
   /**
-   * Creates and writes a file, and returns it open. In a batch, it also starts writeback before the fsync.
+   * Creates and writes a file, and returns it open. In a batch, it also starts writeback before the
+   * fsync.
    */
   async #writeFile(item: NewFile, isBatch: boolean): Promise<OpenFile> {
     const { operations } = this.#place;
@@ -302,7 +311,8 @@ class JobRun {
     try {
       file = await operations.create(this.#absolute(path));
     } catch (error) {
-      // Name the temporary file too: a permission error here concerns its directory, not the target's.
+      // Name the temporary file too: a permission error here concerns its directory, not the
+      // target's.
       const way = item.purpose === undefined ? "" : ` via ${this.#absolute(path)}`;
       throw treeError(error, `${this.#writing(item)}${way}`);
     }
@@ -323,9 +333,10 @@ class JobRun {
   }
 
   /**
-   * Starts writeback early on ext4, which allocates blocks when any descriptor of a truncated file is closed
-   * (`auto_da_alloc`). Otherwise each fsync allocates blocks and commits the filesystem journal again: for 64
-   * files on eight threads, this cut 20 journal commits to 4. It has no effect on other filesystems.
+   * Starts writeback early on ext4, which allocates blocks when any descriptor of a truncated file
+   * is closed (`auto_da_alloc`). Otherwise each fsync allocates blocks and commits the filesystem
+   * journal again: for 64 files on eight threads, this cut 20 journal commits to 4. It has no
+   * effect on other filesystems.
    */
   async #triggerWriteback(file: OpenFile): Promise<OpenFile> {
     await this.#place.operations.truncate(file, 0);
@@ -359,7 +370,10 @@ class JobRun {
     return this.#countSync("fsync", file, () => this.#place.operations.sync(file));
   }
 
-  /** Appends do not need their timestamps flushed, and fdatasync takes two thirds of the time of fsync. */
+  /**
+   * Appends do not need their timestamps flushed, and fdatasync takes two thirds of the time of
+   * fsync.
+   */
   #syncData(file: OpenFile): Promise<void> {
     return this.#countSync("fdatasync", file, () => this.#place.operations.syncData(file));
   }
@@ -391,7 +405,9 @@ class JobRun {
   }
 }
 
-/** Runs `act` for each item in turn and collects the problems. Only a failed fsync stops the loop. */
+/**
+ * Runs `act` for each item in turn and collects the problems. Only a failed fsync stops the loop.
+ */
 async function each<T>(
   items: readonly T[],
   act: (item: T) => Promise<void>,

@@ -1,4 +1,6 @@
-/** Decides from the probe results whether a filesystem can hold a store, and with which guarantees. */
+/**
+ * Decides from the probe results whether a filesystem can hold a store, and with which guarantees.
+ */
 
 import { BackendError } from "@engenho/sdk";
 import { isWindows } from "../windows.ts";
@@ -11,19 +13,23 @@ export type PromisedDurability = "process" | "power-loss";
 /** The strongest durability of this platform. Windows cannot fsync a directory. */
 export const defaultDurability: PromisedDurability = isWindows ? "process" : "power-loss";
 
-/** The guarantees with which a store was opened. `unproven` means that the disk was too full to probe. */
+/**
+ * The guarantees with which a store was opened. `unproven` means that the disk was too full to
+ * probe.
+ */
 export interface PlatformAdmission {
   /** What an acknowledged write survives. */
   readonly durability: PromisedDurability;
   /**
-   * Whether writes survive a power loss: `assured` on a local disk, `unverified` if that depends on the
-   * underlying storage (network, FUSE, overlay), and `not-promised` with durability `process`.
+   * Whether writes survive a power loss: `assured` on a local disk, `unverified` if that depends on
+   * the underlying storage (network, FUSE, overlay), and `not-promised` with durability `process`.
    */
   readonly persistence: "assured" | "unverified" | "not-promised";
   /** How files are replaced atomically. */
   readonly replacement: "rename" | "unproven";
   /**
-   * Why no symbolic link can lead outside the root: the store refuses them, or the filesystem has none.
+   * Why no symbolic link can lead outside the root: the store refuses them, or the filesystem has
+   * none.
    */
   readonly links: "refused" | "absent" | "unproven";
 }
@@ -65,7 +71,10 @@ const forPowerLoss: readonly Obstacle[] = [
   },
 ];
 
-/** The reasons why a store cannot be opened here, if any. Each completes the sentence "the filesystem …". */
+/**
+ * The reasons why a store cannot be opened here, if any. Each completes the sentence "the
+ * filesystem …".
+ */
 export function obstacles(
   path: StorePathEvidence,
   durability: PromisedDurability,
@@ -95,7 +104,8 @@ export function admissionOf(
 /**
  * Checks that a root supports the requested durability.
  *
- * @throws BackendError `unsupported`, listing every obstacle and suggesting `process` if that would work.
+ * @throws BackendError `unsupported`, listing every obstacle and suggesting `process` if that would
+ *   work.
  */
 export function admit(
   root: string,

@@ -14,7 +14,9 @@ export interface PlatformFindings {
   readonly admission: PlatformAdmission;
   /** The path of the profile that the root was checked against, or null. */
   readonly profile: string | null;
-  /** The profile fields that could not be probed because the disk is full. They are not compared. */
+  /**
+   * The profile fields that could not be probed because the disk is full. They are not compared.
+   */
   readonly untried: readonly string[];
 }
 

@@ -9,7 +9,8 @@ interface FilesystemType {
 }
 
 /**
- * From statfs(2) and linux/magic.h. Overlay and FUSE are `unknown` because they delegate to other storage.
+ * From statfs(2) and linux/magic.h. Overlay and FUSE are `unknown` because they delegate to other
+ * storage.
  */
 const types: ReadonlyMap<number, FilesystemType> = new Map<number, FilesystemType>([
   [0xef53, { name: "ext", storage: "disk" }],

@@ -12,15 +12,16 @@ import { inProbeDirectory } from "./probe-directory.ts";
 import { letterCaseOf, probes, syncAccepted } from "./probes.ts";
 
 /**
- * Probes a root that this process has locked. On a full disk, facts that cannot be probed are `unknown`: the
- * store must still open, so that resources can be deleted to free space.
+ * Probes a root that this process has locked. On a full disk, facts that cannot be probed are
+ * `unknown`: the store must still open, so that resources can be deleted to free space.
  *
  * @throws BackendError if the root is not writable or a probe fails unexpectedly.
  */
 export async function gatherEvidence(root: string): Promise<PlatformEvidence> {
   try {
     const filesystem = await filesystemOf(root);
-    // Test case folding on the lock file, which exists even on a full disk, and again on a probe file.
+    // Test case folding on the lock file, which exists even on a full disk, and again on a probe
+    // file.
     const cases = [await letterCaseOf(root, lockFile)];
     const { letterCase, ...probed } = await runProbes(root);
     if (letterCase !== "unknown") cases.push(letterCase);

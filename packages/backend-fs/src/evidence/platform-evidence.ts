@@ -12,8 +12,8 @@ export interface HostEvidence {
 export type Storage = "disk" | "memory" | "network" | "unknown";
 
 /**
- * The observed behaviour of a directory. Every fact except the first two comes from a probe. A probe reports
- * `unknown` if it could not run because the disk is full.
+ * The observed behaviour of a directory. Every fact except the first two comes from a probe. A
+ * probe reports `unknown` if it could not run because the disk is full.
  */
 export interface StorePathEvidence {
   /** The name of the filesystem's type (`ext`, `xfs`, `tmpfs`), or its number as `0x…`. */
@@ -38,7 +38,9 @@ export interface StorePathEvidence {
   readonly nameBytes: number | "unknown";
   /** Whether `A` and `a` name different files. */
   readonly letterCase: "distinct" | "folded";
-  /** Whether composed and decomposed `é` name different files. `refused` if the name is not allowed. */
+  /**
+   * Whether composed and decomposed `é` name different files. `refused` if the name is not allowed.
+   */
   readonly unicode: "distinct" | "folded" | "refused" | "unknown";
 }
 

@@ -1,4 +1,7 @@
-/** Profiles: checksummed JSON files that record the probe results and guarantees that a root must have. */
+/**
+ * Profiles: checksummed JSON files that record the probe results and guarantees that a root must
+ * have.
+ */
 
 import { realpath } from "node:fs/promises";
 import { crc32 } from "node:zlib";
@@ -51,8 +54,8 @@ export function encodeProfile(profile: PlatformProfile): string {
 /**
  * Reads and validates a profile.
  *
- * @throws BackendError `profile_invalid` if it is missing, unreadable, corrupt, inconsistent or of another
- * version; `unavailable` if the process is out of file descriptors or memory.
+ * @throws BackendError `profile_invalid` if it is missing, unreadable, corrupt, inconsistent or of
+ *   another version; `unavailable` if the process is out of file descriptors or memory.
  */
 export async function readProfile(path: string): Promise<PlatformProfile> {
   let bytes: Uint8Array;
@@ -132,7 +135,8 @@ function fileFault(content: unknown): string | undefined {
 }
 
 /**
- * JSON.parse keeps only the last of two duplicate keys, so compare the key counts of the text and the result.
+ * JSON.parse keeps only the last of two duplicate keys, so compare the key counts of the text and
+ * the result.
  */
 function duplicateKey(text: string, content: unknown): string | undefined {
   if (membersIn(text) === membersIn(JSON.stringify(content))) return undefined;

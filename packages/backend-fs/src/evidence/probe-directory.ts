@@ -1,6 +1,6 @@
 /**
- * A scratch directory in the root for probes. It is removed afterwards, and leftovers from a crash are
- * cleared.
+ * A scratch directory in the root for probes. It is removed afterwards, and leftovers from a crash
+ * are cleared.
  */
 
 import { lstat, mkdir, readdir, rmdir, unlink } from "node:fs/promises";
@@ -32,8 +32,8 @@ const ownNames: ReadonlySet<string> = new Set(
 /**
  * Runs `probe` in the scratch directory.
  *
- * @throws BackendError `conflict` if that path holds foreign files; the system's ENOSPC or EDQUOT on a full
- * disk.
+ * @throws BackendError `conflict` if that path holds foreign files; the system's ENOSPC or EDQUOT
+ *   on a full disk.
  */
 export async function inProbeDirectory<T>(
   root: string,

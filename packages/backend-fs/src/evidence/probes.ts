@@ -140,8 +140,9 @@ export const probes: {
 };
 
 /**
- * Tests case folding by looking up an existing name in upper case. If that exists, the names are distinct
- * only if the directory lists both. Inode numbers cannot decide this, because FUSE gives each name its own.
+ * Tests case folding by looking up an existing name in upper case. If that exists, the names are
+ * distinct only if the directory lists both. Inode numbers cannot decide this, because FUSE gives
+ * each name its own.
  */
 export async function letterCaseOf(
   directory: string,
@@ -154,7 +155,8 @@ export async function letterCaseOf(
 }
 
 /**
- * The same fsync call that the store uses. Node's permission model blocks it but allows `FileHandle.sync`.
+ * The same fsync call that the store uses. Node's permission model blocks it but allows
+ * `FileHandle.sync`.
  */
 const sync = promisify(fsync);
 

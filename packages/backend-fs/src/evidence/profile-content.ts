@@ -4,7 +4,9 @@ import type { PlatformAdmission } from "./admission.ts";
 import type { HostEvidence, StorePathEvidence } from "./platform-evidence.ts";
 import { longestName } from "./probes.ts";
 
-/** What a profile records: all probe results and derived guarantees, without the time of the probe. */
+/**
+ * What a profile records: all probe results and derived guarantees, without the time of the probe.
+ */
 export interface PlatformProfile {
   readonly host: HostEvidence;
   readonly storePath: StorePathEvidence;
@@ -79,7 +81,8 @@ export function fromContent(content: FileContent): PlatformProfile {
 }
 
 /**
- * The fields that could not be probed, and those derived from them. A profile file cannot hold their values.
+ * The fields that could not be probed, and those derived from them. A profile file cannot hold
+ * their values.
  */
 export function untriedFields(found: PlatformProfile): readonly string[] {
   const content = toContent(found);

@@ -28,7 +28,8 @@ export class EventQueue {
 
   /** Yields the events after a position as they arrive, until a gap or an abort. */
   async *after(from: Position, signal: AbortSignal): AsyncGenerator<FeedEvent> {
-    // Do not race against an abort promise: that would leak a reaction for every event until the abort.
+    // Do not race against an abort promise: that would leak a reaction for every event until the
+    // abort.
     const wake = (): void => this.#wake();
     signal.addEventListener("abort", wake);
     try {

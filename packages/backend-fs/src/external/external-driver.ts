@@ -1,4 +1,7 @@
-/** The driver for `externalWrites`: files that other programs add, change or remove become store changes. */
+/**
+ * The driver for `externalWrites`: files that other programs add, change or remove become store
+ * changes.
+ */
 
 import type {
   Driver,
@@ -19,8 +22,8 @@ import { KnownFiles } from "./known-files.ts";
 import { type ScanReport, TreeScanner } from "./tree-scanner.ts";
 
 /**
- * Wraps the directory driver with a change stream. The stream carries both this handle's completed writes and
- * the external changes that the scanner finds.
+ * Wraps the directory driver with a change stream. The stream carries both this handle's completed
+ * writes and the external changes that the scanner finds.
  */
 export class ExternalDriver implements Driver {
   readonly maxConcurrentWrites: number;

@@ -12,7 +12,8 @@ import { readRegularFile } from "../read-regular-file.ts";
 import type { FileStamp, Observation } from "./known-files.ts";
 
 /**
- * Returns the file's content, `unchanged` if its stamp is the known one, or undefined if there is no file.
+ * Returns the file's content, `unchanged` if its stamp is the known one, or undefined if there is
+ * no file.
  *
  * @throws The system error if the process is out of file descriptors or memory.
  */
@@ -34,7 +35,8 @@ export async function inspectFile(
     return { type: "resource", ref, envelope, ...stamp };
   } catch (error) {
     if (isResourceExhaustion(error)) throw error;
-    // The file is gone, or it or a parent directory was replaced by a symbolic link or another kind of file.
+    // The file is gone, or it or a parent directory was replaced by a symbolic link or another kind
+    // of file.
     if (["ENOENT", "ELOOP", "ENOTDIR"].includes(errnoOf(error) ?? "")) return undefined;
     const failure = fsError(error, "read it");
     if (failure.code === "conflict" || isForeignIfUnreadable(path)) return undefined;

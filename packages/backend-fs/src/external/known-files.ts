@@ -1,4 +1,7 @@
-/** Tracks the last known state of each resource file, and derives store changes from new observations. */
+/**
+ * Tracks the last known state of each resource file, and derives store changes from new
+ * observations.
+ */
 
 import { join } from "node:path";
 import { referenceKey, type ResourceRef, type StoreChange } from "@engenho/sdk";
@@ -96,8 +99,8 @@ export class KnownFiles {
   }
 
   /**
-   * Records an observation of a path and returns the resulting changes. Undefined means that the file is
-   * gone.
+   * Records an observation of a path and returns the resulting changes. Undefined means that the
+   * file is gone.
    */
   take(path: string, observation: Observation | undefined): Changes {
     const before = this.#files.get(path);
@@ -110,8 +113,8 @@ export class KnownFiles {
   }
 
   #gone(before: KnownFile | undefined): Changes {
-    // Reload if the file was corrupt, since its reference is unknown, or if another file holds the same
-    // resource.
+    // Reload if the file was corrupt, since its reference is unknown, or if another file holds the
+    // same resource.
     if (before?.ref === undefined || this.#index.pathsOf(before.ref).length > 0) return undefined;
     return [{ type: "remove", ref: before.ref }];
   }

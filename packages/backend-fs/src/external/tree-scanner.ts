@@ -1,6 +1,6 @@
 /**
- * Scans files that may have changed and reports the changes. Results that raced with our own writes are
- * discarded.
+ * Scans files that may have changed and reports the changes. Results that raced with our own writes
+ * are discarded.
  */
 
 import { lstat } from "node:fs/promises";
@@ -14,7 +14,10 @@ import { TreeWatcher } from "./tree-watcher.ts";
 
 /** Changes come in bursts, so a scan waits this many milliseconds for more. */
 const debounceMs = 20;
-/** An unreadable file may be half written. It counts as corrupt after staying unchanged for this long. */
+/**
+ * An unreadable file may be half written. It counts as corrupt after staying unchanged for this
+ * long.
+ */
 const settleMs = 200;
 const filesAtOnce = 16;
 
@@ -182,7 +185,10 @@ export class TreeScanner {
     }
   }
 
-  /** Synchronous, so that no write can run between updating the known files and reporting the changes. */
+  /**
+   * Synchronous, so that no write can run between updating the known files and reporting the
+   * changes.
+   */
   #applyObservations(observations: ReadonlyMap<string, Observation | undefined>): void {
     const changes: StoreChange[] = [];
     for (const [path, observation] of observations) {
@@ -222,8 +228,8 @@ export class TreeScanner {
     this.#rescanTimer = setTimeout(() => this.#schedule(true), this.#rescanMs).unref();
     let known = -1;
     let walk = await walkTree(this.#tree.root, this.#tree.reader);
-    // Files created in a directory before it is watched cause no event, so list again until no new directory
-    // appears.
+    // Files created in a directory before it is watched cause no event, so list again until no new
+    // directory appears.
     while (known < walk.directories.length) {
       known = walk.directories.length;
       this.#watcher.follow(new Set(["", ...walk.directories]));

@@ -1,8 +1,8 @@
 /** Orders journal appends and the operations that must run between them. */
 
 /**
- * A shared/exclusive gate: pipelined appends may overlap, and an exclusive operation runs with none in
- * flight.
+ * A shared/exclusive gate: pipelined appends may overlap, and an exclusive operation runs with none
+ * in flight.
  */
 export class AppendOrder {
   readonly #inFlight = new Set<Promise<unknown>>();

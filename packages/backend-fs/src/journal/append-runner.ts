@@ -42,7 +42,8 @@ export function appendRunner(
     return results;
   };
   const runOnThread = async (jobs: readonly Job[]): Promise<readonly JobResult[]> => {
-    // After a failed fsync, `runJobs` refuses every job. Each thread knows only of its own failures.
+    // After a failed fsync, `runJobs` refuses every job. Each thread knows only of its own
+    // failures.
     if (here.failure !== undefined) return runJobs(here, jobs);
     const results = await timed(() => threads.run(jobs));
     const failure = results.find((result) => result.failure !== undefined)?.failure;

@@ -8,12 +8,13 @@ import { isTreePath } from "../internal-directories.ts";
 /*
  * Segment: title, an 8-byte mark, CRC-32 of both, then records.
  * Record:  frame, body.
- * Frame:   the mark, CRC-32 of the rest of the record, offset at which the record's append began, body length.
- * Body:    header length, header as JSON, file content.
+ * Frame: the mark, CRC-32 of the rest of the record, offset at which the record's append began,
+ * body length. Body: header length, header as JSON, file content.
  * Numbers are 32-bit big-endian.
  *
- * An append starts only after the previous one is durable. An unreadable record is therefore a torn write if no
- * later append follows it, and corruption otherwise. The mark is random so that file content cannot imitate a record.
+ * An append starts only after the previous one is durable. An unreadable record is therefore a torn
+ * write if no later append follows it, and corruption otherwise. The mark is random so that file
+ * content cannot imitate a record.
  */
 const title = Buffer.from("engenho journal 1\n");
 const markLength = 8;
@@ -101,7 +102,10 @@ export interface DecodedSegment {
   readonly changes: readonly Change[];
   /** The offset of the first unreadable record, if any. */
   readonly brokenAt: number | undefined;
-  /** Whether the unreadable record belongs to the last append, which may never have been acknowledged. */
+  /**
+   * Whether the unreadable record belongs to the last append, which may never have been
+   * acknowledged.
+   */
   readonly isTorn: boolean;
 }
 
@@ -111,11 +115,14 @@ export function decodeSegment(segment: Uint8Array): DecodedSegment {
   for (let step = decoding.next(); ; step = decoding.next()) if (step.done) return step.value;
 }
 
-/** Decodes a segment and yields after each record, because a segment may hold hundreds of thousands. */
+/**
+ * Decodes a segment and yields after each record, because a segment may hold hundreds of thousands.
+ */
 export function* decodingSegment(segment: Uint8Array): Generator<undefined, DecodedSegment> {
   const bytes = Buffer.from(segment.buffer, segment.byteOffset, segment.byteLength);
   const mark = readMark(bytes);
-  // Nothing is appended until the header is durable, so a bad header followed by data is corruption.
+  // Nothing is appended until the header is durable, so a bad header followed by data is
+  // corruption.
   if (mark === undefined) return { changes: [], brokenAt: 0, isTorn: bytes.length <= headerLength };
   const changes: Change[] = [];
   let began = headerLength;
@@ -158,7 +165,10 @@ function readRecord(
   return { body: bytes.subarray(at + frameLength, end), began, end };
 }
 
-/** Whether another append starts after an offset, which proves that the bytes at that offset were durable. */
+/**
+ * Whether another append starts after an offset, which proves that the bytes at that offset were
+ * durable.
+ */
 function hasLaterAppend(bytes: Buffer, mark: Uint8Array, place: number): boolean {
   for (let at = bytes.indexOf(mark, place + 1); at >= 0; at = bytes.indexOf(mark, at + 1)) {
     if (at + frameLength > bytes.length) return false;

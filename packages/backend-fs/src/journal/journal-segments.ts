@@ -26,8 +26,8 @@ interface PendingChange {
 }
 
 /**
- * The segments, oldest first, and the newest pending change of each file. Older changes to a file need not be
- * written: a replay uses the newest one, whose segment is removed later.
+ * The segments, oldest first, and the newest pending change of each file. Older changes to a file
+ * need not be written: a replay uses the newest one, whose segment is removed later.
  */
 export class JournalSegments {
   readonly #full: KeptSegment[] = [];
@@ -79,7 +79,8 @@ export class JournalSegments {
   }
 
   /**
-   * Drops the oldest segment. Segments must be removed in order, or a replay would restore overwritten data.
+   * Drops the oldest segment. Segments must be removed in order, or a replay would restore
+   * overwritten data.
    */
   dropOldest(): void {
     this.#full.shift();
@@ -109,7 +110,9 @@ export class JournalSegments {
     return [...this.#pending.values()].map(({ change }) => change);
   }
 
-  /** Marks a change from {@link changes} as written. A newer change to the same file stays pending. */
+  /**
+   * Marks a change from {@link changes} as written. A newer change to the same file stays pending.
+   */
   written(change: Change): void {
     const path = pathOf(change);
     if (this.#pending.get(path)?.change === change) this.#forget(path);

@@ -1,5 +1,6 @@
 /**
- * The write-ahead journal: acknowledges changes after one append, and writes their files in the background.
+ * The write-ahead journal: acknowledges changes after one append, and writes their files in the
+ * background.
  */
 
 import { posix } from "node:path";
@@ -15,23 +16,27 @@ import { JournalSegments, type Segment } from "./journal-segments.ts";
 import { writeFiles } from "./write-files.ts";
 
 /**
- * The backlog in bytes at which files are written without waiting for a pause, and at which writers are
- * blocked.
+ * The backlog in bytes at which files are written without waiting for a pause, and at which writers
+ * are blocked.
  */
 const backlogToWrite = 32 * 1024 * 1024;
 const backlogToWait = 64 * 1024 * 1024;
 /**
- * The size at which a segment is sealed. Rewriting one file builds no backlog, but a replay reads each
- * segment whole.
+ * The size at which a segment is sealed. Rewriting one file builds no backlog, but a replay reads
+ * each segment whole.
  */
 const largeSegment = 64 * 1024 * 1024;
-/** The maximum total size of all segments. One unwritable file retains its segment and all later ones. */
+/**
+ * The maximum total size of all segments. One unwritable file retains its segment and all later
+ * ones.
+ */
 const maxJournalBytes = 256 * 1024 * 1024;
 /** Two appends in flight: one is written while the next is prepared. */
 const maxAppendsInFlight = 2;
 /**
- * Files are written once writers pause for `pauseMs`, or once the oldest pending change is `behindMs` old.
- * A flush takes five fsyncs or more, so after a shorter pause an occasional writer would pay them for each write.
+ * Files are written once writers pause for `pauseMs`, or once the oldest pending change is
+ * `behindMs` old. A flush takes five fsyncs or more, so after a shorter pause an occasional writer
+ * would pay them for each write.
  */
 const pauseMs = 1_000;
 const behindMs = 5_000;
@@ -87,7 +92,9 @@ export class Journal {
     return { pending, pendingBytes, problem };
   }
 
-  /** Resolves when the change is durable. Two changes to one file must not be in flight together. */
+  /**
+   * Resolves when the change is durable. Two changes to one file must not be in flight together.
+   */
   async commit(change: Change): Promise<void> {
     try {
       if (this.#isBacklogFull) await this.#waitForFiles();
@@ -98,7 +105,10 @@ export class Journal {
     }
   }
 
-  /** Resolves when every change acknowledged before the call is in its file and removed from the journal. */
+  /**
+   * Resolves when every change acknowledged before the call is in its file and removed from the
+   * journal.
+   */
   async drain(): Promise<void> {
     this.#draining++;
     await this.#writing?.catch(() => undefined);
@@ -107,7 +117,9 @@ export class Journal {
     this.#assertProgress();
   }
 
-  /** Flushes and removes the journal. Changes that cannot be written stay in it for the next open. */
+  /**
+   * Flushes and removes the journal. Changes that cannot be written stay in it for the next open.
+   */
   async close(): Promise<void> {
     this.#isClosed = true;
     clearTimeout(this.#timer);
@@ -125,12 +137,14 @@ export class Journal {
   }
 
   /**
-   * Applies backpressure while the backlog is too large. Throws if the cause is files that cannot be written.
+   * Applies backpressure while the backlog is too large. Throws if the cause is files that cannot
+   * be written.
    */
   async #waitForFiles(): Promise<void> {
     const segments = this.#segments;
     while (this.#isBacklogFull) {
-      // One unwritable file does not fail other writers until the backlog or the journal reaches its limit.
+      // One unwritable file does not fail other writers until the backlog or the journal reaches
+      // its limit.
       if (this.#stuckBytes > backlogToWrite || segments.bytes > maxJournalBytes)
         this.#assertProgress();
       // Flush now: the timer is unreferenced, so the process could exit while this caller waits.
@@ -140,7 +154,8 @@ export class Journal {
   }
 
   /**
-   * Whether a delete may bypass a full journal in order to free space. It may not if a replay would undo it.
+   * Whether a delete may bypass a full journal in order to free space. It may not if a replay would
+   * undo it.
    */
   #canBypass({ put, removes }: Change, error: unknown): boolean {
     const isFull = BackendError.is(error, "no_space") && error.outcome === "none";
@@ -148,8 +163,8 @@ export class Journal {
   }
 
   /**
-   * Throws while files cannot be written. The outcome is `none`, because the caller has not changed anything
-   * yet.
+   * Throws while files cannot be written. The outcome is `none`, because the caller has not changed
+   * anything yet.
    */
   #assertProgress(): void {
     this.#tree.assertNotFailed();
@@ -165,7 +180,9 @@ export class Journal {
     return sent ?? this.#order.alone(() => this.#appendExclusive(changes));
   }
 
-  /** Returns undefined, having appended nothing, if a new segment is needed or a change is blocked. */
+  /**
+   * Returns undefined, having appended nothing, if a new segment is needed or a change is blocked.
+   */
   async #appendPipelined(changes: readonly Change[]): Promise<CommitResult | undefined> {
     const { current } = this.#segments;
     if (current === undefined || current.end > largeSegment) return undefined;
@@ -221,7 +238,9 @@ export class Journal {
     this.#timer.unref();
   }
 
-  /** Writes the files of all pending changes. Never rejects: it records a failure and retries later. */
+  /**
+   * Writes the files of all pending changes. Never rejects: it records a failure and retries later.
+   */
   #write(): Promise<void> {
     return (this.#writing ??= this.#writeAll().finally(() => {
       this.#writing = undefined;
@@ -244,8 +263,8 @@ export class Journal {
   async #writePending(): Promise<void> {
     const segments = this.#segments;
     const hadFull = segments.hasFull;
-    // Seal the current segment so that it can be removed after this flush. If a sealed one is stuck, do not
-    // add more.
+    // Seal the current segment so that it can be removed after this flush. If a sealed one is
+    // stuck, do not add more.
     if (!hadFull) await this.#order.alone(async () => segments.end());
     const onWritten = (change: Change): void => {
       segments.written(change);

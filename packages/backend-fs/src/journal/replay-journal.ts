@@ -22,12 +22,12 @@ const progressStep = 1_000;
 const maxSegmentBytes = 2 ** 31;
 
 /**
- * Writes the journal's changes to their files and removes the journal. It is safe to repeat after an
- * interruption.
+ * Writes the journal's changes to their files and removes the journal. It is safe to repeat after
+ * an interruption.
  *
  * @param onProgress Receives the number of changes left, at the start and after every 1,000.
- * @throws BackendError `corrupt` if an acknowledged record is corrupt, or the first write error after all
- * other files have been written.
+ * @throws BackendError `corrupt` if an acknowledged record is corrupt, or the first write error
+ *   after all other files have been written.
  */
 export async function replayJournal(
   tree: DurableTree,
@@ -42,8 +42,8 @@ export async function replayJournal(
     if (--replaying % progressStep === 0) report();
   });
   for (const { error } of failed) throw unwritten(tree, error);
-  // Remove segments durably, oldest first. If an older one reappeared alone, it would restore overwritten
-  // data.
+  // Remove segments durably, oldest first. If an older one reappeared alone, it would restore
+  // overwritten data.
   for (const segment of journal.segments) await tree.removeFiles([segment]);
   await tree.removeDirectory(journalDirectory);
 }

@@ -4,7 +4,10 @@ import type { Change } from "../commit/commit-batch.ts";
 import type { DurableTree } from "../durable-tree.ts";
 import { forEachLimited } from "../for-each-limited.ts";
 
-/** A few batches' worth. Submitting every change at once would block the event loop and other writers. */
+/**
+ * A few batches' worth. Submitting every change at once would block the event loop and other
+ * writers.
+ */
 const changesAtOnce = 1_024;
 const changesInOneBatch = 256;
 
@@ -15,11 +18,12 @@ export interface FailedChange {
 }
 
 /**
- * Commits changes to distinct files independently, so that one failure does not stop the others. Removals run
- * first, because they free space on a full disk.
+ * Commits changes to distinct files independently, so that one failure does not stop the others.
+ * Removals run first, because they free space on a full disk.
  *
  * @param onWritten Called for each change once it is durable.
- * @param isUrgent While it returns false, one batch runs at a time, which takes less CPU time and one thread.
+ * @param isUrgent While it returns false, one batch runs at a time, which takes less CPU time and
+ *   one thread.
  * @returns The failed changes, after all changes have finished.
  */
 export async function writeFiles(

@@ -1,6 +1,6 @@
 /**
- * Packs many files into one message between threads, because a message costs more than a small file's
- * content.
+ * Packs many files into one message between threads, because a message costs more than a small
+ * file's content.
  */
 
 import { crc32 } from "node:zlib";
@@ -21,7 +21,8 @@ export function readProblem(error: unknown): ReadProblem {
 }
 
 /**
- * The result of a read request: all of the requested files, or as many of the first ones as fit in a message.
+ * The result of a read request: all of the requested files, or as many of the first ones as fit in
+ * a message.
  */
 export interface PackedFiles {
   /** The concatenated file contents. */
@@ -43,7 +44,9 @@ export interface UnpackedFile {
 
 const factsPerFile = 3;
 
-/** The size at which a pack is full. It bounds the memory waiting in each thread's message queue. */
+/**
+ * The size at which a pack is full. It bounds the memory waiting in each thread's message queue.
+ */
 const maxPackBytes = 1024 * 1024;
 
 /** Builds a {@link PackedFiles}. */

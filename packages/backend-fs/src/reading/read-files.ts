@@ -1,6 +1,6 @@
 /**
- * Reads many files with blocking calls, for worker threads. With a promise for each call, opening 100,000 small
- * files took 12.7 s of CPU; this takes 2.0 s.
+ * Reads many files with blocking calls, for worker threads. With a promise for each call, opening
+ * 100,000 small files took 12.7 s of CPU; this takes 2.0 s.
  */
 
 import * as fs from "node:fs";
@@ -44,14 +44,18 @@ function readInto(pack: FilePack, descriptor: number, path: string, limit: numbe
   pack.addProblem({ code: "too_large", message });
 }
 
-/** Reads a whole file, which may have changed since `size` was taken. Returns undefined above the limit. */
+/**
+ * Reads a whole file, which may have changed since `size` was taken. Returns undefined above the
+ * limit.
+ */
 function readWhole(descriptor: number, size: number, limit: number): Uint8Array | undefined {
   let buffer = size < scratch.length ? scratch : new Uint8Array(size + 1);
   for (let at = 0; ;) {
     const read = fs.readSync(descriptor, buffer, at, buffer.length - at, at);
     at += read;
     if (at > limit) return undefined;
-    // A short read that reaches the expected size is the end of the file, which saves a final system call.
+    // A short read that reaches the expected size is the end of the file, which saves a final
+    // system call.
     if (read === 0 || (at === size && at < buffer.length)) return buffer.subarray(0, at);
     if (at < buffer.length) continue;
     const larger = new Uint8Array(2 * buffer.length);

@@ -1,9 +1,13 @@
-/** The interface for reading a tree. Paths are relative to the root and use `/`; "." is the root. */
+/**
+ * The interface for reading a tree. Paths are relative to the root and use `/`; "." is the root.
+ */
 
 import type { PackedFiles } from "./file-pack.ts";
 import type { Listing } from "./listing.ts";
 
-/** Reads below a root. Both methods reject with `unavailable` or `closed` if no thread can run them. */
+/**
+ * Reads below a root. Both methods reject with `unavailable` or `closed` if no thread can run them.
+ */
 export interface TreeReader {
   /** Lists a directory. Rejects with the system error. */
   list(directory: string): Promise<Listing>;

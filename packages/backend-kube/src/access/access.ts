@@ -14,7 +14,8 @@ export interface Access {
   /**
    * The `authorization` header, or undefined if a client certificate identifies the user.
    *
-   * @param wasRefused True if the server rejected the previous header. The cached credential is then not used.
+   * @param wasRefused True if the server rejected the previous header. The cached credential is
+   *   then not used.
    */
   authorization(wasRefused: boolean): Promise<string | undefined>;
 }
@@ -52,7 +53,10 @@ export function cached(fetch: () => Promise<Credential>): CredentialSource {
   };
 }
 
-/** Rereads a token file every minute. The kubelet renews a service account's token long before it expires. */
+/**
+ * Rereads a token file every minute. The kubelet renews a service account's token long before it
+ * expires.
+ */
 export function tokenFile(path: string): CredentialSource {
   return cached(async () => ({
     token: (await readCredentialFile(path, "token")).toString().trim(),

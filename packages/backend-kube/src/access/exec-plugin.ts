@@ -24,8 +24,8 @@ const timeoutMs = 15 * 60_000;
 const keptErrorLength = 4_096;
 
 /**
- * Runs the plugin and returns its credential. As with kubectl, the plugin's standard error is shown, and it can prompt if
- * standard input is a terminal.
+ * Runs the plugin and returns its credential. As with kubectl, the plugin's standard error is
+ * shown, and it can prompt if standard input is a terminal.
  *
  * @param directory The kubeconfig's directory. A command with a slash is relative to it.
  * @param cluster What the plugin receives if it has `provideClusterInfo`.

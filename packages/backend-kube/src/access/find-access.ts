@@ -60,7 +60,9 @@ function defaultPaths(environment: NodeJS.ProcessEnv): string[] {
   return home === "" ? [] : [join(home, ".kube", "config")];
 }
 
-/** Empty if `HOME` is not set and the user is not in the system's database, as in many containers. */
+/**
+ * Empty if `HOME` is not set and the user is not in the system's database, as in many containers.
+ */
 function homeDirectory(): string {
   try {
     return homedir();

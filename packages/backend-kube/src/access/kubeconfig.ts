@@ -36,8 +36,8 @@ type Kubeconfig = { readonly [Name in List]?: readonly Entry[] | null } & {
 const unsupportedFields = ["proxy-url", "auth-provider", "as"];
 
 /**
- * The access that a context describes, or undefined if none of the files exists. If several files define a name, the first
- * one wins.
+ * The access that a context describes, or undefined if none of the files exists. If several files
+ * define a name, the first one wins.
  *
  * @throws BackendError `unavailable` that says what is missing or not supported.
  */
@@ -132,7 +132,10 @@ function serverOf(cluster: Cluster, user: User): string {
   return usesTls && server !== "" && !server.includes("://") ? `https://${server}` : server;
 }
 
-/** kubectl does not run the login plugin of a user who also has a token, a password or a client certificate. */
+/**
+ * kubectl does not run the login plugin of a user who also has a token, a password or a client
+ * certificate.
+ */
 function hasStaticCredential(user: User): boolean {
   const hasCertificate = has(user, "client-certificate") && has(user, "client-key");
   return hasCertificate || ["token", "tokenFile", "username"].some((name) => has(user, name));
@@ -142,7 +145,10 @@ function has(fields: Fields, name: string): boolean {
   return Boolean(fields[name] || fields[`${name}-data`]);
 }
 
-/** The `spec.cluster` of the ExecCredential that a login plugin receives. JSON leaves out the undefined fields. */
+/**
+ * The `spec.cluster` of the ExecCredential that a login plugin receives. JSON leaves out the
+ * undefined fields.
+ */
 function clusterInfoOf(cluster: Cluster, ca: Buffer | undefined): Record<string, unknown> {
   const extension = cluster.extensions?.find(
     ({ name }) => name === "client.authentication.k8s.io/exec",

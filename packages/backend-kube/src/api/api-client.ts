@@ -18,7 +18,10 @@ export interface ApiRequest {
   readonly timeoutMs?: number;
   /** How long a 429 is retried. Default: `timeoutMs`. */
   readonly retryMs?: number;
-  /** For watches: receives a successful response line by line, with no time limit. If it throws, the request ends. */
+  /**
+   * For watches: receives a successful response line by line, with no time limit. If it throws, the
+   * request ends.
+   */
   readonly onLine?: (line: string) => void;
 }
 
@@ -43,9 +46,11 @@ export class ApiClient {
   }
 
   /**
-   * Returns the response, whatever its status. Retries a 429 after its `Retry-After`, and a 401 once with new credentials.
+   * Returns the response, whatever its status. Retries a 429 after its `Retry-After`, and a 401
+   * once with new credentials.
    *
-   * @throws BackendError `unavailable` or `timeout`. Its outcome is `none` only if nothing can have been written.
+   * @throws BackendError `unavailable` or `timeout`. Its outcome is `none` only if nothing can have
+   *   been written.
    */
   async send(request: ApiRequest): Promise<ApiResponse> {
     const { timeoutMs = this.#timeoutMs, retryMs = timeoutMs } = request;
@@ -143,7 +148,8 @@ export class ApiClient {
       signal?.removeEventListener("abort", onAbort);
       const { rstCode, readableEnded, errored: cause } = stream;
       if (response.status !== 0 && !rstCode && readableEnded) return;
-      // The server has not processed the request, for example because it is shutting down, so a retry is safe.
+      // The server has not processed the request, for example because it is shutting down, so a
+      // retry is safe.
       if (rstCode === constants.NGHTTP2_REFUSED_STREAM)
         return resolve({ ...response, status: 429 });
       const reason = `the connection to the kube-apiserver at ${this.host} was lost: ${cause?.message ?? "it was closed"}`;

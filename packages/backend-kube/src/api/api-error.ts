@@ -15,7 +15,10 @@ interface Status {
 
 const admissionDenial = /admission webhook .* denied|ValidatingAdmissionPolicy|violates PodSec/;
 
-/** Checked before the status. The server reports many different refusals as 403 or 500, and only the message differs. */
+/**
+ * Checked before the status. The server reports many different refusals as 403 or 500, and only the
+ * message differs.
+ */
 const byText: readonly (readonly [RegExp, ErrorCode])[] = [
   [/request is too large|Too long: may not be more than|larger than max/, "too_large"],
   [/failed calling webhook/, "unavailable"],
@@ -61,7 +64,10 @@ export function dataOf({ status, text }: ApiResponse): unknown {
   return status === 404 ? undefined : parseExactly(text);
 }
 
-/** @param outcome The outcome to report if the server itself has failed. A refused request always has outcome `none`. */
+/**
+ * @param outcome The outcome to report if the server itself has failed. A refused request always
+ *   has outcome `none`.
+ */
 export function apiError(status: number, text: string, outcome: "none" | "unknown"): BackendError {
   const { message = "", details } = statusIn(text);
   const { reason, field } = details?.causes?.[0] ?? {};
@@ -80,8 +86,8 @@ export function apiError(status: number, text: string, outcome: "none" | "unknow
 }
 
 /**
- * Whether the server's own validation refused a field. Unlike the verdict of an admission webhook or
- * policy, that does not depend on other objects.
+ * Whether the server's own validation refused a field. Unlike the verdict of an admission webhook
+ * or policy, that does not depend on other objects.
  */
 export function isInvalidField({ status, text }: ApiResponse): boolean {
   if (status !== 422) return false;

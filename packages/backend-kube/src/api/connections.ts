@@ -1,4 +1,7 @@
-/** HTTP/2 connections to one server. One carries about a hundred requests and watches; more are opened as needed. */
+/**
+ * HTTP/2 connections to one server. One carries about a hundred requests and watches; more are
+ * opened as needed.
+ */
 
 import { once } from "node:events";
 import * as http2 from "node:http2";
@@ -10,11 +13,16 @@ import type { Access } from "../access/access.ts";
 /** A connection that does not answer a ping within this time is dead. */
 const pingMs = 7_500;
 
-/** Node's default window is 64 KiB, which would cost a large list one round trip for each 64 KiB. */
+/**
+ * Node's default window is 64 KiB, which would cost a large list one round trip for each 64 KiB.
+ */
 const streamWindowBytes = 4 * 2 ** 20;
 const connectionWindowBytes = 2 ** 26;
 
-/** Node's codes for a server that refuses HTTP/2 in the TLS handshake, or answers in another protocol. */
+/**
+ * Node's codes for a server that refuses HTTP/2 in the TLS handshake, or answers in another
+ * protocol.
+ */
 const notHttp2Codes: ReadonlySet<unknown> = new Set([
   "ERR_HTTP2_ERROR",
   "ERR_SSL_TLSV1_ALERT_NO_APPLICATION_PROTOCOL",

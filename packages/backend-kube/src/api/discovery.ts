@@ -77,7 +77,10 @@ function nameOf({ metadata }: Group): string {
   return metadata?.name ?? "";
 }
 
-/** A stale version that still names its kinds does not count here: listing those kinds shows whether they work. */
+/**
+ * A stale version that still names its kinds does not count here: listing those kinds shows whether
+ * they work.
+ */
 function isStale(group: Group): boolean {
   if (metricsGroup.test(nameOf(group))) return false;
   const { versions = [] } = group;

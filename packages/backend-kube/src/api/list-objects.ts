@@ -76,6 +76,7 @@ function pageOf(text: string): Page | undefined {
 
 /** Whether a status concerns only one kind's own server or webhook, and not the whole cluster. */
 export function isBrokenKind(group: string, status: number): boolean {
-  // 410 means that the list took too long. An aggregated server that distrusts the kube-apiserver sends 401.
+  // 410 means that the list took too long. An aggregated server that distrusts the kube-apiserver
+  // sends 401.
   return mayBeCustom(group) && status !== 403 && status !== 410;
 }

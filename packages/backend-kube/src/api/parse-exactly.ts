@@ -1,9 +1,15 @@
 /** Parses JSON without rounding large integers. */
 
-/** Node 22 has `JSON.rawJSON` and gives a reviver the source text. TypeScript has no types for either yet. */
+/**
+ * Node 22 has `JSON.rawJSON` and gives a reviver the source text. TypeScript has no types for
+ * either yet.
+ */
 const rawJson = (JSON as unknown as { readonly rawJSON: (text: string) => unknown }).rawJSON;
 
-/** Integers too large for a number keep their digits, and `JSON.stringify` writes them back unchanged. */
+/**
+ * Integers too large for a number keep their digits, and `JSON.stringify` writes them back
+ * unchanged.
+ */
 export function parseExactly(text: string): unknown {
   // A reviver makes parsing ten times slower, so it is used only when it can matter.
   if (!/\d{16}/.test(text)) return JSON.parse(text);

@@ -1,4 +1,7 @@
-/** Reads resource versions. The backend orders changes by them, but an aggregated server may use any text. */
+/**
+ * Reads resource versions. The backend orders changes by them, but an aggregated server may use any
+ * text.
+ */
 
 import { BackendError } from "@engenho/sdk";
 

@@ -31,7 +31,10 @@ const groupsWithPathNames = new Set(["certificates.k8s.io", "rbac.authorization.
 /** The server's limit for a ConfigMap's data. */
 const maxConfigMapBytes = 1024 * 1024;
 
-/** Whether a definition or an aggregated server could provide this group. Such a group must contain a dot. */
+/**
+ * Whether a definition or an aggregated server could provide this group. Such a group must contain
+ * a dot.
+ */
 export function mayBeCustom(group: string): boolean {
   return group.includes(".");
 }

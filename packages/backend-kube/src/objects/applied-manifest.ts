@@ -24,7 +24,8 @@ export const tokenSecretType = "kubernetes.io/service-account-token";
 /**
  * The entry's manifest without the fields that the server sets.
  *
- * @throws BackendError `invalid_manifest` or `unsupported_format` if the entry is not a YAML or JSON manifest.
+ * @throws BackendError `invalid_manifest` or `unsupported_format` if the entry is not a YAML or
+ *   JSON manifest.
  */
 export function appliedManifest({ ref, envelope }: Pick<StoredEntry, "ref" | "envelope">): Mapping {
   const { payload, format = detectFormat(payload, ref, registry) } = decodeEnvelope(envelope);
@@ -46,7 +47,10 @@ export function appliedManifest({ ref, envelope }: Pick<StoredEntry, "ref" | "en
   return manifest;
 }
 
-/** Server-side apply never removes a key that came from `stringData`, so such keys are sent as `data`. */
+/**
+ * Server-side apply never removes a key that came from `stringData`, so such keys are sent as
+ * `data`.
+ */
 function encodeStringData(secret: Map<string, ManifestValue>): void {
   const strings = mappingOf(secret.get("stringData"));
   if (strings.size === 0) return;
@@ -57,7 +61,10 @@ function encodeStringData(secret: Map<string, ManifestValue>): void {
   secret.delete("stringData");
 }
 
-/** The token controller deletes a Secret that names an account uid from another cluster. It fills in a missing one. */
+/**
+ * The token controller deletes a Secret that names an account uid from another cluster. It fills in
+ * a missing one.
+ */
 function dropAccountUid(metadata: Map<string, ManifestValue>): void {
   const annotations = new Map(mappingOf(metadata.get("annotations")));
   if (annotations.delete("kubernetes.io/service-account.uid"))
@@ -68,7 +75,10 @@ export function apiVersionOf(manifest: Mapping): ReturnType<typeof splitApiVersi
   return splitApiVersion(manifest.get("apiVersion") as string);
 }
 
-/** The version that a manifest is written in. @throws BackendError `invalid_manifest` if the server does not serve it. */
+/**
+ * The version that a manifest is written in.
+ * @throws BackendError `invalid_manifest` if the server does not serve it.
+ */
 export function servedVersionOf(manifest: Mapping, { kind, versions }: ServedKind): string {
   const { version } = apiVersionOf(manifest);
   if (versions.includes(version)) return version;

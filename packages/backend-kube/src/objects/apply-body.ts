@@ -6,7 +6,9 @@ import { placeOf } from "./kube-object.ts";
 import { type Mapping, mappingAt } from "./mapping.ts";
 import { envelopeKey, packEnvelope, revisionKey, storeLabel } from "./marks.ts";
 
-/** The server parses the body as YAML, in which these characters are line breaks or are not allowed. */
+/**
+ * The server parses the body as YAML, in which these characters are line breaks or are not allowed.
+ */
 const unsafeInYaml = /[\u007f-\u009f\u2028\u2029\ufeff\ufffe\uffff]/g;
 
 /**
@@ -31,13 +33,14 @@ export function applyBody(
   metadata.set("labels", labelsOf(manifest, entry).set(storeLabel, store));
   metadata.set("annotations", annotations);
   const json = Buffer.from(writeJson(new Map(manifest).set("metadata", metadata))).toString();
-  // Indentation would count towards the request limit. Line breaks inside strings are escaped, so they are not affected.
+  // Indentation would count towards the request limit. Line breaks inside strings are escaped, so
+  // they are not affected.
   return json.replaceAll(/\n */g, "").replaceAll(unsafeInYaml, escaped);
 }
 
 /**
- * The server gives a Job or ReplicationController without labels those of its Pod template. The store's label prevents that
- * default, so it is applied here.
+ * The server gives a Job or ReplicationController without labels those of its Pod template. The
+ * store's label prevents that default, so it is applied here.
  */
 function labelsOf(manifest: Mapping, { ref }: StoredEntry): Map<string, ManifestValue> {
   const own = mappingAt(manifest, "metadata", "labels");

@@ -21,7 +21,10 @@ export function definitionOf(definition: KubeObject): DefinedKind {
   };
 }
 
-/** False if the server will never serve the kind, because the definition is terminating or its names are taken. */
+/**
+ * False if the server will never serve the kind, because the definition is terminating or its names
+ * are taken.
+ */
 export function canBeServed({ metadata, status }: KubeObject): boolean {
   const { conditions } = (status ?? {}) as {
     readonly conditions?: readonly { readonly type: string; readonly status: string }[] | null;

@@ -14,12 +14,15 @@ import type { KubeObject } from "./kube-object.ts";
 import type { Mapping } from "./mapping.ts";
 import { isSameOwner, ownerNameOf, ownersNamedIn } from "./owners.ts";
 
-/** No client owns the name and namespace. Owner references are compared separately, because their uids are rewritten. */
+/**
+ * No client owns the name and namespace. Owner references are compared separately, because their
+ * uids are rewritten.
+ */
 const uncomparedMetadata: ReadonlySet<string> = new Set(["name", "namespace", "ownerReferences"]);
 
 /**
- * The store loses ownership of a field when another client changes or removes it. A mutating webhook leaves no such trace,
- * so values are compared too.
+ * The store loses ownership of a field when another client changes or removes it. A mutating
+ * webhook leaves no such trace, so values are compared too.
  */
 export function isAsApplied(manifest: Mapping, object: KubeObject): boolean {
   const owned = object.metadata.managedFields?.find(isStoreEntry)?.fieldsV1;
@@ -86,9 +89,11 @@ function isEmpty(value: unknown): boolean {
 /** Whether a live scalar can be the server's normal form of the applied one. */
 function mayBeNormalized(applied: ManifestValue, live: unknown): boolean {
   const value = applied instanceof DecimalNumber ? Number(applied.text) : applied;
-  // Defaults replace "" and 0. Numeric quantities become strings, and another API version may lack the field.
+  // Defaults replace "" and 0. Numeric quantities become strings, and another API version may lack
+  // the field.
   if (value === live || value === "" || value === 0 || typeof value !== typeof live) return true;
   if (typeof value !== "string") return value === null;
-  // The server reformats quantities and times (`1000m` becomes `1`), and removes line breaks from base64.
+  // The server reformats quantities and times (`1000m` becomes `1`), and removes line breaks from
+  // base64.
   return /^[-+]?\.?\d/.test(value) || value.replaceAll(/[\r\n]/g, "") === live;
 }

@@ -1,7 +1,8 @@
 /**
- * Builds the manifest of an object that another client has edited. It has the current values of the fields that the store
- * applied or that other clients have set. It leaves out what this cluster added, such as defaults, a Service's address, a
- * Job's selector and a claim's volume, because a restore could not write those again.
+ * Builds the manifest of an object that another client has edited. It has the current values of the
+ * fields that the store applied or that other clients have set. It leaves out what this cluster
+ * added, such as defaults, a Service's address, a Job's selector and a claim's volume, because a
+ * restore could not write those again.
  */
 
 import type { ManifestValue, ResourceRef } from "@engenho/sdk";
@@ -56,7 +57,8 @@ export function editedManifest(
   );
   const ours = entries.filter(isStoreEntry);
   const theirs = entries.filter((entry) => !isStoreEntry(entry));
-  // Field names differ between API versions. Showing too much is then better than dropping a user's field.
+  // Field names differ between API versions. Showing too much is then better than dropping a user's
+  // field.
   const canSelect = ours.length > 0 && entries.every((entry) => entry.apiVersion === apiVersion);
   const selection = { applied, ours: fieldSetsOf(ours), theirs: fieldSetsOf(theirs) };
   const fields = canSelect ? selectFields(object, selection) : { ...object };
@@ -157,7 +159,10 @@ function selectItems(live: readonly unknown[], { applied, ours, theirs }: Select
   });
 }
 
-/** Prefers an item that spells out every key: port 53 with protocol UDP, rather than port 53 with the default protocol. */
+/**
+ * Prefers an item that spells out every key: port 53 with protocol UDP, rather than port 53 with
+ * the default protocol.
+ */
 function bestMatch(items: readonly ManifestValue[], keys: ItemKeys): ManifestValue | undefined {
   const matches = items.filter((item) => isAppliedItem(item, keys));
   const isExact = (item: ManifestValue): boolean =>

@@ -4,7 +4,10 @@ import { DecimalNumber, type ManifestValue } from "@engenho/sdk";
 import type { ManagedFields } from "./kube-object.ts";
 import { fieldManager } from "./marks.ts";
 
-/** A `fieldsV1` tree. `f:` names a field, `k:` a list item by its keys, `v:` one by its value, and `.` the parent itself. */
+/**
+ * A `fieldsV1` tree. `f:` names a field, `k:` a list item by its keys, `v:` one by its value, and
+ * `.` the parent itself.
+ */
 export type FieldSet = Readonly<Record<string, unknown>>;
 
 /** The keys of a `k:` entry: `{"name": "web"}`. */
@@ -24,7 +27,9 @@ export function isLiveItem(item: unknown, keys: ItemKeys): boolean {
   return Object.entries(keys).every(([key, value]) => (item as ItemKeys | null)?.[key] === value);
 }
 
-/** A key that the manifest's item leaves out matches, because the server has filled in its default. */
+/**
+ * A key that the manifest's item leaves out matches, because the server has filled in its default.
+ */
 export function isAppliedItem(item: ManifestValue, keys: ItemKeys): boolean {
   if (!(item instanceof Map)) return false;
   return Object.entries(keys).every(

@@ -1,7 +1,7 @@
 /**
- * The marks that a store puts on its objects: a label to list them by, and annotations with the applied envelope and its
- * revision. Controllers copy labels and annotations to objects that they create, so an object belongs to the store only if
- * the envelope names that same object.
+ * The marks that a store puts on its objects: a label to list them by, and annotations with the
+ * applied envelope and its revision. Controllers copy labels and annotations to objects that they
+ * create, so an object belongs to the store only if the envelope names that same object.
  */
 
 import {
@@ -26,7 +26,10 @@ export const revisionKey = "engenho.dev/revision";
 /** The name under which the server records the fields that the store has applied. */
 export const fieldManager = "engenho";
 
-/** Far above the server's own limit, because indentation and comments are not sent as fields and compress well. */
+/**
+ * Far above the server's own limit, because indentation and comments are not sent as fields and
+ * compress well.
+ */
 export const maxBodyBytes: number = 16 * 1024 * 1024;
 
 /** The server's limit for all annotations of an object together, keys included. */
@@ -38,16 +41,24 @@ const reservedBytes = 1_024;
 /** Smaller envelopes are not worth compressing. */
 const minCompressedBytes = 1_024;
 
-/** The first byte of a deflated envelope. An uncompressed one starts with a CBOR map, 0xa0 to 0xbf. */
+/**
+ * The first byte of a deflated envelope. An uncompressed one starts with a CBOR map, 0xa0 to 0xbf.
+ */
 const zlibHeader = 0x78;
 
-/** Marks the form for large manifests: shared values cut out, then Brotli. A colon never occurs in base64. */
+/**
+ * Marks the form for large manifests: shared values cut out, then Brotli. A colon never occurs in
+ * base64.
+ */
 const brotliPrefix = "br:";
 
 /** Bounds decompression of an annotation that another client has tampered with. */
 const maxOutputLength = 2 * maxBodyBytes + 64 * 1024;
 
-/** The envelope as an annotation value. @throws BackendError `too_large` if it does not fit with the manifest's own annotations. */
+/**
+ * The envelope as an annotation value.
+ * @throws BackendError `too_large` if it does not fit with the manifest's own annotations.
+ */
 export function packEnvelope(envelope: Uint8Array, manifest: Mapping): string {
   if (envelope.length < minCompressedBytes) return base64Of(envelope);
   const room = maxAnnotationBytes - reservedBytes - annotationBytesOf(manifest);

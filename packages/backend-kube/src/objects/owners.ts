@@ -40,7 +40,10 @@ export function needsNamedIn(manifest: Mapping): OwnerName[] {
   return needs;
 }
 
-/** The owners that stay whatever the store applies. An apply removes only references that no other client has set. */
+/**
+ * The owners that stay whatever the store applies. An apply removes only references that no other
+ * client has set.
+ */
 export function ownersSetByOthers({ metadata }: KubeObject): OwnerName[] {
   const { ownerReferences = [], managedFields = [] } = metadata;
   const isOnlyApplied = ({ uid }: OwnerReference): boolean => {

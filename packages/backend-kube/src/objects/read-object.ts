@@ -1,4 +1,7 @@
-/** Interprets a cluster's object: it is one of the store's resources, a corrupt one, or not the store's. */
+/**
+ * Interprets a cluster's object: it is one of the store's resources, a corrupt one, or not the
+ * store's.
+ */
 
 import { createHash } from "node:crypto";
 import { decodeEnvelope, encodeEnvelope, referenceKey } from "@engenho/sdk";
@@ -79,7 +82,8 @@ function contentOf(
   try {
     const inFlight = writing.get(revision);
     const envelope = inFlight?.entry.envelope ?? unpackEnvelope(packed, object);
-    // A controller's copy of one of the store's objects has the same marks, but the envelope names the original.
+    // A controller's copy of one of the store's objects has the same marks, but the envelope names
+    // the original.
     const { ref: named } = inFlight?.entry ?? decodeEnvelope(envelope);
     if (referenceKey(named) !== referenceKey(ref)) return undefined;
     if (revision === "") throw new Error(`the annotation ${revisionKey} is missing`);
@@ -98,7 +102,10 @@ function contentOf(
   }
 }
 
-/** The entry of an edited object. Its revision is a digest, so that every handle computes the same one. */
+/**
+ * The entry of an edited object. Its revision is a digest, so that every handle computes the same
+ * one.
+ */
 function editedEntry({ metadata }: KubeObject, ref: ResourceRef, manifest: object): StoredEntry {
   const payload = new TextEncoder().encode(JSON.stringify(manifest));
   const envelope = encodeEnvelope({ ref, format: "json", payload });

@@ -1,6 +1,7 @@
 /**
- * Cuts large base64 values out of an envelope, and puts them back from the object's own fields. Keys, certificates and
- * archives do not compress, so a second copy of them would not fit into an annotation.
+ * Cuts large base64 values out of an envelope, and puts them back from the object's own fields.
+ * Keys, certificates and archives do not compress, so a second copy of them would not fit into an
+ * annotation.
  */
 
 import { createHash } from "node:crypto";
@@ -26,7 +27,8 @@ export function cutSharedValues(envelope: Uint8Array, manifest: Mapping): Buffer
   const cuts: Cut[] = [];
   const pieces: Buffer[] = [];
   let position = 0;
-  // A manifest's keys are in the order of its text, so each search can start where the last value ended.
+  // A manifest's keys are in the order of its text, so each search can start where the last value
+  // ended.
   for (const field of manifest.keys()) {
     if (field !== "data" && field !== "binaryData") continue;
     for (const [key, value] of mappingAt(manifest, field)) {
@@ -46,8 +48,8 @@ export function cutSharedValues(envelope: Uint8Array, manifest: Mapping): Buffer
 }
 
 /**
- * The whole envelope. A value that another client has changed is replaced by a filler. The object then differs from the
- * manifest, so readers get its edited form and never see the filler.
+ * The whole envelope. A value that another client has changed is replaced by a filler. The object
+ * then differs from the manifest, so readers get its edited form and never see the filler.
  *
  * @throws Error if the bytes were not made by `cutSharedValues`.
  */
@@ -71,7 +73,10 @@ export function restoreSharedValues(bytes: Buffer, object: KubeObject, maxLength
   return Buffer.concat([...pieces, rest]);
 }
 
-/** The server decodes and re-encodes a Secret's values, so only canonical base64 comes back unchanged. */
+/**
+ * The server decodes and re-encodes a Secret's values, so only canonical base64 comes back
+ * unchanged.
+ */
 function isCanonical(value: string): boolean {
   return Buffer.from(value, "base64").toString("base64") === value;
 }

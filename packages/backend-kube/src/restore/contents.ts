@@ -1,4 +1,6 @@
-/** Looks for objects that would be lost if a Namespace or a CustomResourceDefinition were deleted. */
+/**
+ * Looks for objects that would be lost if a Namespace or a CustomResourceDefinition were deleted.
+ */
 
 import { formatReference, referenceKey, type ResourceRef } from "@engenho/sdk";
 import { dataOf } from "../api/api-error.ts";
@@ -45,7 +47,10 @@ const automaticObjects: ReadonlySet<string> = new Set([
 
 const definitionsPath = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
 
-/** Undefined if the Namespace is safe to delete. @throws BackendError if a kind cannot be listed. */
+/**
+ * Undefined if the Namespace is safe to delete.
+ * @throws BackendError if a kind cannot be listed.
+ */
 export async function reasonToKeepNamespace(
   name: string,
   inspection: Inspection,
@@ -67,7 +72,10 @@ export async function reasonToKeepNamespace(
   return lost.length > 0 ? holds(lost) : undefined;
 }
 
-/** Undefined if the definition is safe to delete. @throws BackendError if its objects cannot be listed. */
+/**
+ * Undefined if the definition is safe to delete.
+ * @throws BackendError if its objects cannot be listed.
+ */
 export async function reasonToKeepDefinition(
   name: string,
   inspection: Inspection,
@@ -113,9 +121,11 @@ function isAutomatic({ ref, metadata }: Listed, { parts, leaving }: Inspection):
 }
 
 /**
- * The objects that would survive the restore's other removals and the garbage collection that follows.
+ * The objects that would survive the restore's other removals and the garbage collection that
+ * follows.
  *
- * @param listedKinds The kinds of which `objects` has every instance. An owner of such a kind that is not there is gone.
+ * @param listedKinds The kinds of which `objects` has every instance. An owner of such a kind that
+ *   is not there is gone.
  */
 function objectsAtRisk(
   objects: readonly Listed[],

@@ -26,7 +26,9 @@ export interface Dependent {
   readonly ref: ResourceRef;
   /** The objects whose deletion makes the cluster delete this one. */
   readonly needs: readonly OwnerName[];
-  /** Whether a controller made it for its owner, so that it is meant to be deleted with that owner. */
+  /**
+   * Whether a controller made it for its owner, so that it is meant to be deleted with that owner.
+   */
   readonly isGenerated: boolean;
 }
 
@@ -39,7 +41,9 @@ export interface Cluster {
 /** Above this many namespaces, a kind is listed once for the whole cluster. */
 const maxSeparateLists = 3;
 
-/** Field managers that act for a person. `kubectl create job --from` sets `controller: true` too. */
+/**
+ * Field managers that act for a person. `kubectl create job --from` sets `controller: true` too.
+ */
 const userManagers = /^(kubectl|engenho$)/;
 
 /** The store's dependents as they will be once `plan.writing` is written. */
@@ -69,8 +73,8 @@ function needsOfEntry(entry: SnapshotEntry): OwnerName[] {
 }
 
 /**
- * The dependents outside the store that may need one of `candidates`. Kinds that the user may not list, or whose server is
- * broken, are left out: they would otherwise block every removal.
+ * The dependents outside the store that may need one of `candidates`. Kinds that the user may not
+ * list, or whose server is broken, are left out: they would otherwise block every removal.
  */
 export async function foreignDependents(
   candidates: readonly ResourceRef[],
@@ -121,7 +125,8 @@ function dependentOf(
 /**
  * Lists the objects of a kind that can have an owner in one of these places.
  *
- * @param places Namespaces. Undefined stands for a cluster-scoped owner, whose dependents can be anywhere.
+ * @param places Namespaces. Undefined stands for a cluster-scoped owner, whose dependents can be
+ *   anywhere.
  */
 async function listNear(
   kind: ServedKind,
@@ -129,7 +134,8 @@ async function listNear(
   cluster: Cluster,
 ): Promise<ObjectList["items"]> {
   const isWide = places.has(undefined) || (kind.isNamespaced && places.size > maxSeparateLists);
-  // A prefix is set when many test stores share one server. A cluster-wide list would read the objects of all of them.
+  // A prefix is set when many test stores share one server. A cluster-wide list would read the
+  // objects of all of them.
   if (isWide && cluster.parts.prefix === "") {
     const everywhere = await listIn(kind, undefined, cluster);
     if (everywhere !== "forbidden") return everywhere;

@@ -1,4 +1,7 @@
-/** Finds the resources that a restore must not remove, because the cluster would delete other objects with them. */
+/**
+ * Finds the resources that a restore must not remove, because the cluster would delete other
+ * objects with them.
+ */
 
 import { BackendError, formatReference, referenceKey } from "@engenho/sdk";
 import type { KeptResource, RemovalPlan, ResourceRef } from "@engenho/sdk";
@@ -27,7 +30,8 @@ export async function resourcesToKeep(
     ...(await foreignDependents(candidates, leaving, cluster)),
   ];
   keepOwners(dependents, leaving, keep);
-  // A Namespace or definition with an owner is inspected early: removing the owner would delete it too.
+  // A Namespace or definition with an owner is inspected early: removing the owner would delete it
+  // too.
   const inspection: Inspection = { discovery: sources.discovery, parts, leaving, staying, signal };
   for (const ref of [...candidates, ...dependents.map((each) => each.ref)]) {
     if (!leaving.has(referenceKey(ref))) continue;
@@ -41,7 +45,10 @@ export async function resourcesToKeep(
   });
 }
 
-/** Keeps every direct or indirect owner of an object that stays. A generated object stays only if another one needs it. */
+/**
+ * Keeps every direct or indirect owner of an object that stays. A generated object stays only if
+ * another one needs it.
+ */
 function keepOwners(
   dependents: readonly Dependent[],
   leaving: ReadonlySet<string>,

@@ -8,8 +8,8 @@ import { ownersNamedIn, placesOf } from "../objects/owners.ts";
 const stages: readonly (readonly string[])[] = [
   // Other objects are inside these, or are instances of them.
   ["Namespace", definitionKind],
-  // Admission rejects a Pod without its account or class, and the token controller deletes a Secret without its account.
-  // The server looks up a binding's role to prevent privilege escalation.
+  // Admission rejects a Pod without its account or class, and the token controller deletes a Secret
+  // without its account. The server looks up a binding's role to prevent privilege escalation.
   [
     "ClusterRole",
     "IngressClass",
@@ -24,7 +24,8 @@ const stages: readonly (readonly string[])[] = [
   ["ClusterRoleBinding", "ConfigMap", "NetworkPolicy", "PersistentVolume", "RoleBinding", "Secret"],
   // Every other kind.
   ["*"],
-  // These can reject other objects until their own server runs or their controller has counted usage.
+  // These can reject other objects until their own server runs or their controller has counted
+  // usage.
   [
     "APIService",
     "MutatingAdmissionPolicyBinding",
@@ -39,7 +40,10 @@ const stageByKind = new Map(
   stages.flatMap((kinds, stage) => kinds.map((kind) => [kind, stage] as const)),
 );
 
-/** Objects of earlier stages never wait for their owner, because too much else needs them. They lose the reference instead. */
+/**
+ * Objects of earlier stages never wait for their owner, because too much else needs them. They lose
+ * the reference instead.
+ */
 const firstMovableStage = 2;
 
 /** A dependent follows its owner by this much, which keeps it ahead of the next stage. */

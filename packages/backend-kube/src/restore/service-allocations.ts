@@ -126,14 +126,18 @@ function allocationsOf(spec: ServiceSpec): Allocation[] {
   ];
 }
 
-/** The server keeps what it has allocated to a Service if the new manifest leaves the value open. */
+/**
+ * The server keeps what it has allocated to a Service if the new manifest leaves the value open.
+ */
 function mayKeep({ type, ports }: ServiceSpec, allocation: Allocation): boolean {
   if (allocation.startsWith("cluster IP")) return type !== "ExternalName";
   const hasNodePorts = type === "NodePort" || type === "LoadBalancer";
   return hasNodePorts && listOf(ports).some((port) => !port?.nodePort);
 }
 
-/** Whether a Service needs, directly or through others, what `last` holds, as in a swap of ports. */
+/**
+ * Whether a Service needs, directly or through others, what `last` holds, as in a swap of ports.
+ */
 function waitsFor(first: ResourceRef, last: ResourceRef, allocations: Allocations): boolean {
   const chain = new Set([referenceKey(first)]);
   for (const key of chain) {

@@ -1,4 +1,6 @@
-/** Predicts that a PersistentVolumeClaim which a restore creates will not be bound to its volume. */
+/**
+ * Predicts that a PersistentVolumeClaim which a restore creates will not be bound to its volume.
+ */
 
 import type { StoredEntry } from "@engenho/sdk";
 import { listObjects } from "../api/list-objects.ts";

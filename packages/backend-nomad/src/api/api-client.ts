@@ -27,12 +27,18 @@ export interface ApiRequest {
   readonly query?: Readonly<Record<string, string>>;
   /** Sent as JSON. */
   readonly body?: unknown;
-  /** If true, the request is never resent after a connection error, and such an error has the outcome `unknown`. */
+  /**
+   * If true, the request is never resent after a connection error, and such an error has the
+   * outcome `unknown`.
+   */
   readonly changesJob?: boolean;
   readonly signal?: AbortSignal | undefined;
 }
 
-/** An event stream is considered dead after this long without data. Nomad sends a heartbeat every 30 seconds. */
+/**
+ * An event stream is considered dead after this long without data. Nomad sends a heartbeat every 30
+ * seconds.
+ */
 const streamTimeoutMs = 75_000;
 /** The pause before a request is repeated after status 429. */
 const rateLimitPauseMs = 200;
@@ -88,7 +94,8 @@ export class ApiClient {
   }
 
   /**
-   * Returns the parsed response, or undefined for the statuses 404 (not found) and 204 (no content).
+   * Returns the parsed response, or undefined for the statuses 404 (not found) and 204 (no
+   * content).
    *
    * @throws BackendError For any other status except 200.
    */
@@ -100,7 +107,10 @@ export class ApiClient {
     return response.text === "" ? undefined : (parseResponse(response.text, outcome) as T);
   }
 
-  /** Yields the lines of a streaming response, on a connection of its own, until the server or the signal ends it. `close` does not. */
+  /**
+   * Yields the lines of a streaming response, on a connection of its own, until the server or the
+   * signal ends it. `close` does not.
+   */
   async *lines(apiRequest: ApiRequest, signal: AbortSignal): AsyncGenerator<string, void> {
     try {
       const response = await this.#openAlone(apiRequest, signal);
@@ -120,7 +130,8 @@ export class ApiClient {
   }
 
   /**
-   * Like {@link send}, but for a long poll: it has a connection of its own, which `close` does not end.
+   * Like {@link send}, but for a long poll: it has a connection of its own, which `close` does not
+   * end.
    *
    * @throws BackendError `unavailable`, also after an abort.
    */
@@ -138,7 +149,9 @@ export class ApiClient {
     this.#pool.release();
   }
 
-  /** The connection ends with the response, when its reader stops, or when the signal is aborted. */
+  /**
+   * The connection ends with the response, when its reader stops, or when the signal is aborted.
+   */
   async #openAlone(apiRequest: ApiRequest, signal: AbortSignal): Promise<IncomingMessage> {
     signal.throwIfAborted();
     const request = this.#open(apiRequest, false);
@@ -167,7 +180,10 @@ export class ApiClient {
     return httpsRequest(url, { ...(agent === false && this.#tls), method, headers, agent });
   }
 
-  /** Returns `stale connection` if the server had closed a pooled connection and it is safe to send the request again. */
+  /**
+   * Returns `stale connection` if the server had closed a pooled connection and it is safe to send
+   * the request again.
+   */
   async #sendOnce(
     apiRequest: ApiRequest,
     timeoutMs: number,
@@ -178,7 +194,8 @@ export class ApiClient {
     const outcome = changesJob ? "unknown" : "none";
     const stop = new AbortController();
     const timer = setTimeout(() => stop.abort(this.#timeoutError(outcome)), Math.max(timeoutMs, 0));
-    // `AbortSignal.any` would make the long-lived closing signal keep a reference to every request's signal.
+    // `AbortSignal.any` would make the long-lived closing signal keep a reference to every
+    // request's signal.
     const onClose = (): void =>
       stop.abort(new BackendError("closed", "the backend was closed", { outcome }));
     this.#closing.signal.addEventListener("abort", onClose);
@@ -193,7 +210,8 @@ export class ApiClient {
     try {
       signal.throwIfAborted();
       request.end(body === undefined ? undefined : JSON.stringify(body));
-      // The signal is needed here too: a destroyed request that still waits for a connection emits nothing.
+      // The signal is needed here too: a destroyed request that still waits for a connection emits
+      // nothing.
       const [response] = (await once(request, "response", { signal })) as [IncomingMessage];
       return await readResponse(response);
     } catch (error) {

@@ -1,6 +1,6 @@
 /**
- * Turns Nomad's error responses into BackendErrors. Nomad sends most errors as plain text with status 500 and no code, so
- * this is the one file that matches on its wording.
+ * Turns Nomad's error responses into BackendErrors. Nomad sends most errors as plain text with
+ * status 500 and no code, so this is the one file that matches on its wording.
  */
 
 import { BackendError, type ErrorCode } from "@engenho/sdk";
@@ -23,7 +23,9 @@ const refusals: readonly (readonly [RegExp, Refusal])[] = [
   [/^cannot update .*job (?:from type|to being)/, "type change"],
 ];
 
-/** The first match wins. Validation errors come first, because they can quote any text of the job. */
+/**
+ * The first match wins. Validation errors come first, because they can quote any text of the job.
+ */
 const codesByText: readonly (readonly [RegExp, ErrorCode])[] = [
   [/^(?:Failed to parse job|\d+ errors? occurred:|cannot update )/, "invalid_manifest"],
   [/permission denied|ACL token (?:not found|expired)/i, "permission_denied"],
@@ -57,7 +59,9 @@ const quotedText = new RegExp(
 );
 const maxTextLength = 1_000;
 
-/** @throws BackendError `unavailable` if the text is not JSON, such as the login page of a proxy. */
+/**
+ * @throws BackendError `unavailable` if the text is not JSON, such as the login page of a proxy.
+ */
 export function parseResponse(text: string, outcome: "none" | "unknown"): unknown {
   try {
     return JSON.parse(text);
@@ -80,7 +84,8 @@ export function refusalOf({ text }: ApiResponse): Refusal | undefined {
 /**
  * Returns the error for a response whose status is not 200.
  *
- * @param outcome The outcome if the server failed. If it refused the request, the outcome is always `none`.
+ * @param outcome The outcome if the server failed. If it refused the request, the outcome is always
+ *   `none`.
  */
 export function apiError(response: ApiResponse, outcome: "none" | "unknown"): BackendError {
   const message = messageOf(response.text);
@@ -111,7 +116,10 @@ export function apiError(response: ApiResponse, outcome: "none" | "unknown"): Ba
   return new BackendError(code, reason, { outcome: wasRefused ? "none" : outcome });
 }
 
-/** Splits the `Warnings` of a registration into lines. Nomad nests them as lists with headings such as `2 warnings:`. */
+/**
+ * Splits the `Warnings` of a registration into lines. Nomad nests them as lists with headings such
+ * as `2 warnings:`.
+ */
 export function warningLines(text: string): string[] {
   const items = text
     .replaceAll(/\d+ (?:warning(?:s|\(s\))?|errors? occurred):/g, "")

@@ -5,8 +5,8 @@ import { Agent as TlsAgent } from "node:https";
 import type { ConnectionOptions } from "node:tls";
 
 /**
- * Nomad accepts 100 connections from one client address by default. With this size, five busy processes on one host stay below
- * that limit, including their event streams.
+ * Nomad accepts 100 connections from one client address by default. With this size, five busy
+ * processes on one host stay below that limit, including their event streams.
  */
 export const poolSize = 16;
 /** The size for scratch stores. The conformance suite runs up to eight processes by default. */

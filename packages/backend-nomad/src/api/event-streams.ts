@@ -1,13 +1,17 @@
 /**
- * Nomad's stream of job events. Handles of this process with the same server, credentials and namespace share one connection,
- * because Nomad accepts only 100 from one client address by default.
+ * Nomad's stream of job events. Handles of this process with the same server, credentials and
+ * namespace share one connection, because Nomad accepts only 100 from one client address by
+ * default.
  */
 
 import type { ApiClient } from "./api-client.ts";
 import { inSharedContext } from "./shared-context.ts";
 import { type Batch, Subscription } from "./subscription.ts";
 
-/** Recent lines are kept up to this total length, for handles that join with an index from a moment ago. */
+/**
+ * Recent lines are kept up to this total length, for handles that join with an index from a moment
+ * ago.
+ */
 const maxBacklogLength = 4_000_000;
 /** A handle that falls this many batches behind is disconnected. It then reloads its store. */
 const maxQueuedBatches = 10_000;
@@ -32,13 +36,14 @@ export class EventSource {
   }
 
   /**
-   * Yields batches until the server or the signal ends the stream. They include the events after the index `from`, as far as
-   * Nomad still has them, and may include earlier ones.
+   * Yields batches until the server or the signal ends the stream. They include the events after
+   * the index `from`, as far as Nomad still has them, and may include earlier ones.
    */
   subscribe(from: number, signal: AbortSignal): AsyncGenerator<Batch, void> {
     const key = `${this.#client.identity} ${this.#namespace}`;
     let stream = joinable.get(key);
-    // A handle never returns to a stream that it has left, because it may have left a connection that is silently dead.
+    // A handle never returns to a stream that it has left, because it may have left a connection
+    // that is silently dead.
     if (stream === undefined || stream === this.#stream || !stream.covers(from)) {
       stream = new SharedStream(key, from, this.#client, this.#namespace);
       stream.connect();

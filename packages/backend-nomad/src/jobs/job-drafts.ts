@@ -19,7 +19,10 @@ import { nomadJson, parseJsonJob } from "./nomad-json.ts";
 export interface Draft {
   readonly job: Partial<Job>;
   readonly source: Source;
-  /** The compressed envelope in base64, if it differs from the one that readers would build around the source. */
+  /**
+   * The compressed envelope in base64, if it differs from the one that readers would build around
+   * the source.
+   */
   readonly envelope: string | undefined;
 }
 
@@ -33,7 +36,10 @@ const sourceFormats: ReadonlyMap<string, string> = new Map([
 export class JobDrafts {
   readonly #client: ApiClient;
   readonly #scope: StoreScope;
-  /** By envelope. The SDK checks an entry before it writes it, and one parse request serves both calls. */
+  /**
+   * By envelope. The SDK checks an entry before it writes it, and one parse request serves both
+   * calls.
+   */
   readonly #cache = new WeakMap<Uint8Array, Draft>();
 
   constructor(client: ApiClient, scope: StoreScope) {
@@ -83,10 +89,12 @@ export class JobDrafts {
 }
 
 function parseJson(payload: Uint8Array): Partial<Job> {
-  // This throws unless the body is a Nomad job. A restore skips that check, and its `Job` may be a Kubernetes Job.
+  // This throws unless the body is a Nomad job. A restore skips that check, and its `Job` may be a
+  // Kubernetes Job.
   nomadJson.reference(payload);
   const job = parseJsonJob(payload);
-  // The backend edits these lists itself, and Nomad drops the connection if one of them contains null.
+  // The backend edits these lists itself, and Nomad drops the connection if one of them contains
+  // null.
   const groups = listOfObjects(job["TaskGroups"], "Job.TaskGroups");
   for (const group of groups) listOfObjects(group["Tasks"], "Job.TaskGroups.Tasks");
   listOfObjects(job["Constraints"], "Job.Constraints");

@@ -27,8 +27,8 @@ export function readJob(
 }
 
 /**
- * Like {@link readJob}, but first waits briefly until this version can be read. Nomad publishes an event just before it
- * commits the write.
+ * Like {@link readJob}, but first waits briefly until this version can be read. Nomad publishes an
+ * event just before it commits the write.
  */
 export function readJobAfter(
   client: ApiClient,

@@ -17,7 +17,10 @@ export function namespaceQuery({ only, prefix }: StoreScope): string {
   return only === undefined ? "*" : prefix + only;
 }
 
-/** Whether the job is in one of the store's namespaces, and is not the child of a periodic or parameterized job. */
+/**
+ * Whether the job is in one of the store's namespaces, and is not the child of a periodic or
+ * parameterized job.
+ */
 export function isInScope(job: Job, { prefix }: StoreScope): boolean {
   return !job.ParentID && namespaceOf(job).startsWith(prefix);
 }

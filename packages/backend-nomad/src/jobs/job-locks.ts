@@ -1,9 +1,9 @@
 /**
  * A lock for each job, held in a Nomad variable during a registration.
  *
- * Nomad 1.6 checks `EnforceIndex` before it appends to the Raft log, so simultaneous registrations with the same index all
- * succeed. The check-and-set of a variable is atomic. Handles that take the lock therefore register one after another, and
- * `EnforceIndex` refuses all but the first.
+ * Nomad 1.6 checks `EnforceIndex` before it appends to the Raft log, so simultaneous registrations
+ * with the same index all succeed. The check-and-set of a variable is atomic. Handles that take the
+ * lock therefore register one after another, and `EnforceIndex` refuses all but the first.
  */
 
 import { createHash, randomUUID } from "node:crypto";
@@ -17,8 +17,8 @@ import { type JobKey, keyOf, namespaceOf } from "./job.ts";
 const lockDirectory = "engenho/locks";
 
 /**
- * A lock that has not been renewed for this long is taken over. Each waiting handle measures the time on its own clock, so
- * the clocks of different hosts need not agree.
+ * A lock that has not been renewed for this long is taken over. Each waiting handle measures the
+ * time on its own clock, so the clocks of different hosts need not agree.
  */
 const leaseMs = 5_000;
 const renewEveryMs = 1_500;
@@ -74,8 +74,8 @@ export class JobLocks {
   }
 
   /**
-   * Finds out whether the token may write locks in this namespace, without writing anything. Nomad checks the permission
-   * first, and then refuses the request because `!` is not allowed in a path.
+   * Finds out whether the token may write locks in this namespace, without writing anything. Nomad
+   * checks the permission first, and then refuses the request because `!` is not allowed in a path.
    */
   async probe(namespace: string, signal?: AbortSignal): Promise<void> {
     const { status } = await this.#client.send({
@@ -99,14 +99,16 @@ export class JobLocks {
     if (acquired === "denied") return await write();
 
     const lock: HeldLock = { job, index: acquired, isHeld: true };
-    // A renewal does not wait for the one before, whose response may take longer than the lease or never arrive.
+    // A renewal does not wait for the one before, whose response may take longer than the lease or
+    // never arrive.
     const renewal = setInterval(() => void this.#renew(lock), renewEveryMs);
     try {
       const result = await write();
       this.#release(lock);
       return result;
     } catch (error) {
-      // Nomad may still be processing a write whose outcome is unknown, so that lock is left to expire.
+      // Nomad may still be processing a write whose outcome is unknown, so that lock is left to
+      // expire.
       if (BackendError.is(error) && error.outcome === "none") this.#release(lock);
       throw error;
     } finally {
@@ -177,7 +179,9 @@ export class JobLocks {
     );
   }
 
-  /** A conflict with this handle's own lock means that the response to a renewal is late or lost. */
+  /**
+   * A conflict with this handle's own lock means that the response to a renewal is late or lost.
+   */
   #isOwnConflict(response: ApiResponse): boolean {
     return response.status === 409 && holderOf(response) === this.#holder;
   }

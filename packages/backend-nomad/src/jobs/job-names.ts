@@ -1,6 +1,12 @@
-/** The job IDs that a store accepts. Nomad registers others too, but its API cannot read them afterwards. */
+/**
+ * The job IDs that a store accepts. Nomad registers others too, but its API cannot read them
+ * afterwards.
+ */
 
-/** Nomad decodes `%2F` before it routes a request, so an ID with one of these endings selects an endpoint of another job. */
+/**
+ * Nomad decodes `%2F` before it routes a request, so an ID with one of these endings selects an
+ * endpoint of another job.
+ */
 const endpoints = [
   "allocations",
   "deployment",

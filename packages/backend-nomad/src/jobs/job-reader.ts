@@ -27,18 +27,26 @@ const maxEnvelopeBytes = 8 * 1024 * 1024;
 /** Reads the jobs of one store. */
 export class JobReader {
   readonly #options: StoreScope & SourceCheckOptions;
-  /** The sources of this handle's writes in flight, by change ID, so that they need not be read back. */
+  /**
+   * The sources of this handle's writes in flight, by change ID, so that they need not be read
+   * back.
+   */
   readonly #pending = new Map<string, Source>();
   /** The revisions of this handle's writes whose source Nomad dropped. */
   readonly #dropped = new Set<Revision>();
-  /** The size of the largest source that Nomad is known to have kept. Its limit is configurable and cannot be read. */
+  /**
+   * The size of the largest source that Nomad is known to have kept. Its limit is configurable and
+   * cannot be read.
+   */
   #largestKept = -1;
 
   constructor(options: StoreScope & SourceCheckOptions) {
     this.#options = options;
   }
 
-  /** Call this before the registration is sent, because its event can arrive before the response. */
+  /**
+   * Call this before the registration is sent, because its event can arrive before the response.
+   */
   beginWrite(change: string, source: Source): void {
     this.#pending.set(change, source);
   }
@@ -48,7 +56,9 @@ export class JobReader {
     this.#pending.delete(change);
   }
 
-  /** @throws BackendError `too_large` if Nomad registered this write of ours but dropped its source. */
+  /**
+   * @throws BackendError `too_large` if Nomad registered this write of ours but dropped its source.
+   */
   checkSourceKept(revision: Revision): void {
     if (!this.#dropped.delete(revision)) return;
     const reason =
@@ -57,8 +67,9 @@ export class JobReader {
   }
 
   /**
-   * Returns the source of this version, or the job as JSON if no source describes it. Returns `superseded` if there is no
-   * source and the job has changed again, because Nomad may then have dropped the source along with the version.
+   * Returns the source of this version, or the job as JSON if no source describes it. Returns
+   * `superseded` if there is no source and the job has changed again, because Nomad may then have
+   * dropped the source along with the version.
    */
   async view(job: Job, signal?: AbortSignal): Promise<JobView | "superseded"> {
     const source = await this.#findSource(job, signal);
@@ -111,7 +122,10 @@ export class JobReader {
   }
 }
 
-/** The envelope in the job's `meta`. It is ignored if another client has kept it while submitting a different source. */
+/**
+ * The envelope in the job's `meta`. It is ignored if another client has kept it while submitting a
+ * different source.
+ */
 function storedEnvelope({ Meta }: Job, source: Uint8Array): Uint8Array | undefined {
   const text = Meta?.[metaKeys.envelope];
   if (text === undefined) return undefined;

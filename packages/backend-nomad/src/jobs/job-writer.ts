@@ -1,4 +1,7 @@
-/** Registers and stops jobs. Every request names the index that the job must have, so that no other write is overwritten. */
+/**
+ * Registers and stops jobs. Every request names the index that the job must have, so that no other
+ * write is overwritten.
+ */
 
 import { BackendError, type Expected, ForeignObjectError } from "@engenho/sdk";
 import type { ApiClient } from "../api/api-client.ts";
@@ -81,8 +84,9 @@ export class JobWriter {
   }
 
   /**
-   * Stops the job and returns its new index, or undefined if the store does not have it. Nomad's own `DELETE` has no
-   * precondition, so the job is registered again with `Stop: true`. Nomad's garbage collection removes it later.
+   * Stops the job and returns its new index, or undefined if the store does not have it. Nomad's
+   * own `DELETE` has no precondition, so the job is registered again with `Stop: true`. Nomad's
+   * garbage collection removes it later.
    */
   async stop(key: JobKey, expected: Expected): Promise<number | undefined> {
     for (let attempt = 1; ; attempt++) {
@@ -94,7 +98,8 @@ export class JobWriter {
       const error = apiError(result, "none");
       if (refusalOf(result) !== "index mismatch") {
         if (error.retryable) throw error;
-        // A registration needs rights on the job's volumes, and must pass the validation and policies of today.
+        // A registration needs rights on the job's volumes, and must pass the validation and
+        // policies of today.
         const index = await this.#deregister(current, "stop");
         if (index !== undefined) return index;
       }
@@ -102,7 +107,9 @@ export class JobWriter {
     }
   }
 
-  /** @throws BackendError `conflict` if the job belongs to another client, and may not be adopted. */
+  /**
+   * @throws BackendError `conflict` if the job belongs to another client, and may not be adopted.
+   */
   async checkNotForeign(key: JobKey): Promise<void> {
     await this.#readExpected(key, undefined);
   }
@@ -147,8 +154,8 @@ export class JobWriter {
   }
 
   /**
-   * Whether the job is a finished batch job of which only the source changes, as when a comment is edited. Nomad runs every
-   * new version of a batch job unless that version is stopped.
+   * Whether the job is a finished batch job of which only the source changes, as when a comment is
+   * edited. Nomad runs every new version of a batch job unless that version is stopped.
    */
   async #wouldRepeatBatch(next: Partial<Job>, current: Job): Promise<boolean> {
     if (current.Type !== "batch" || current.Status !== "dead") return false;
@@ -201,7 +208,10 @@ export class JobWriter {
     });
   }
 
-  /** Removes the cause of a refusal where that is allowed. Returns whether another attempt can succeed. */
+  /**
+   * Removes the cause of a refusal where that is allowed. Returns whether another attempt can
+   * succeed.
+   */
   async #prepareRetry(refused: ApiResponse, key: JobKey, current?: Job): Promise<boolean> {
     const refusal = refusalOf(refused);
     if (refusal === "unknown namespace" && this.#options.createNamespaces) {
@@ -211,18 +221,23 @@ export class JobWriter {
       return true;
     }
     if (refusal === "type change" && current?.Stop === true && !isOwn(current, this.#options)) {
-      // Nomad does not let even a stopped job change its type, so a deleted job would block its name until garbage collection.
+      // Nomad does not let even a stopped job change its type, so a deleted job would block its
+      // name until garbage collection.
       await this.#deregister(current, "purge");
       return true;
     }
     return refusal === "index mismatch";
   }
 
-  /** Uses Nomad's own `DELETE`. Returns the new index, or undefined if the job has changed since it was read. */
+  /**
+   * Uses Nomad's own `DELETE`. Returns the new index, or undefined if the job has changed since it
+   * was read.
+   */
   #deregister(job: Job, mode: "stop" | "purge"): Promise<number | undefined> {
     const { client } = this.#options;
     return this.#locked(job, async () => {
-      // The request has no precondition. Under the lock, no other handle can change the job after this read.
+      // The request has no precondition. Under the lock, no other handle can change the job after
+      // this read.
       if ((await readJob(client, job))?.JobModifyIndex !== job.JobModifyIndex) return undefined;
       const endpoint = jobEndpoint(job, undefined, { purge: String(mode === "purge") });
       const reply = await client.find<Reply>({ ...endpoint, method: "DELETE", changesJob: true });

@@ -2,7 +2,10 @@
 
 import type { ResourceRef, Revision } from "@engenho/sdk";
 
-/** The fields of a job that this backend reads. The job list omits `Version`, `Constraints` and `TaskGroups`. */
+/**
+ * The fields of a job that this backend reads. The job list omits `Version`, `Constraints` and
+ * `TaskGroups`.
+ */
 export interface Job {
   readonly ID: string;
   readonly Namespace?: string | null;
@@ -55,7 +58,10 @@ export interface StoreScope {
   readonly defaultNamespace: string;
 }
 
-/** The submit time is included because an index can repeat after an operator restores an older snapshot of the cluster. */
+/**
+ * The submit time is included because an index can repeat after an operator restores an older
+ * snapshot of the cluster.
+ */
 export function revisionOf({ JobModifyIndex, SubmitTime }: Job): Revision {
   return `${JobModifyIndex}-${SubmitTime.toString(36)}` as Revision;
 }
@@ -108,8 +114,8 @@ export function specOf(job: Partial<Job>): Partial<Job> {
 }
 
 /**
- * Nomad 1.6 gives a sysbatch job a reschedule policy that does nothing, and adds it again if it is missing. Nomad 1.11 refuses a
- * system or sysbatch job that has one.
+ * Nomad 1.6 gives a sysbatch job a reschedule policy that does nothing, and adds it again if it is
+ * missing. Nomad 1.11 refuses a system or sysbatch job that has one.
  */
 export function withoutAddedPolicy(job: Partial<Job>): Partial<Job> {
   if (job.Type !== "system" && job.Type !== "sysbatch") return job;

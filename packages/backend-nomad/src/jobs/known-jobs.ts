@@ -1,4 +1,7 @@
-/** The last state of each job that was passed to readers. It is used to skip repeated events and to detect missing ones. */
+/**
+ * The last state of each job that was passed to readers. It is used to skip repeated events and to
+ * detect missing ones.
+ */
 
 import { BackendError, type Revision } from "@engenho/sdk";
 import { type Job, type JobKey, keyOf } from "./job.ts";
@@ -51,12 +54,18 @@ export class KnownJobs {
     this.#floor = listIndex;
   }
 
-  /** Whether readers have seen this write or a later state of its job, which may have been purged since. */
+  /**
+   * Whether readers have seen this write or a later state of its job, which may have been purged
+   * since.
+   */
   hasPassed(job: JobKey, index: number): boolean {
     return (this.get(job)?.index ?? this.#floor) >= index;
   }
 
-  /** Whether readers have seen every job in the list, and see no resource that it lacks. If so, forgets purged jobs. */
+  /**
+   * Whether readers have seen every job in the list, and see no resource that it lacks. If so,
+   * forgets purged jobs.
+   */
   hasCaughtUp(jobs: readonly Job[], listIndex: number): boolean {
     if (!jobs.every((job) => this.hasPassed(job, job.JobModifyIndex))) return false;
     const listed = new Set(jobs.map(keyOf));

@@ -88,9 +88,13 @@ function allocationProblems(
   return problems;
 }
 
-/** The allocations of the newest version that ran. Nomad moves an allocation to the new version when it updates it in place. */
+/**
+ * The allocations of the newest version that ran. Nomad moves an allocation to the new version when
+ * it updates it in place.
+ */
 function currentAllocations(job: Job, allocations: readonly Allocation[]): readonly Allocation[] {
-  // A finished batch job is not run for a stopped version, and a finished sysbatch job is not run for an unchanged task.
+  // A finished batch job is not run for a stopped version, and a finished sysbatch job is not run
+  // for an unchanged task.
   const keepsOldResult = job.Stop === true || (job.Type === "sysbatch" && job.Status === "dead");
   const version = keepsOldResult
     ? allocations.reduce((newest, { JobVersion }) => Math.max(newest, JobVersion), 0)

@@ -9,9 +9,14 @@ export const metaKeys = {
   store: "engenho_store",
   /** The compressed envelope, if it cannot be rebuilt from the source. */
   envelope: "engenho_envelope",
-  /** On a finished batch job that was registered as stopped so that it does not run again: the version with that meaning. */
+  /**
+   * On a finished batch job that was registered as stopped so that it does not run again: the
+   * version with that meaning.
+   */
   finished: "engenho_finished",
-  /** Written by earlier releases. It is carried over, because removing it would restart the tasks. */
+  /**
+   * Written by earlier releases. It is carried over, because removing it would restart the tasks.
+   */
   legacyChange: "engenho_change",
 } as const;
 
@@ -19,14 +24,17 @@ const ownMetaKeys: ReadonlySet<string> = new Set(Object.values(metaKeys));
 const markTarget = "engenho";
 
 /**
- * Identifies the apply that produced a job version. It is stored as the constraint `engenho != CHANGE/VERSION`, which always
- * holds. Nomad ignores a registration that changes only the source, but a changed constraint creates a version without
- * restarting tasks.
+ * Identifies the apply that produced a job version. It is stored as the constraint
+ * `engenho != CHANGE/VERSION`, which always holds. Nomad ignores a registration that changes only
+ * the source, but a changed constraint creates a version without restarting tasks.
  */
 export interface Mark {
   /** Unique for each apply. */
   readonly change: string;
-  /** The version that the apply created. Versions that other clients derive from it inherit the mark with this old number. */
+  /**
+   * The version that the apply created. Versions that other clients derive from it inherit the mark
+   * with this old number.
+   */
   readonly version: number;
   /** Whether `preserveCounts` made a group's count differ from the source. */
   readonly hasOtherCounts: boolean;
@@ -81,7 +89,10 @@ export function mayBeOwn(listed: Job, scope: StoreScope): boolean {
   return !isDeleted && hasStoreName(listed, scope);
 }
 
-/** The job in Nomad's JSON, without the backend's additions. Readers get this if no source describes the job. */
+/**
+ * The job in Nomad's JSON, without the backend's additions. Readers get this if no source describes
+ * the job.
+ */
 export function jobAsJson(job: Job, ref: ResourceRef): string {
   const { Meta, ...spec } = withMark(specOf(job), undefined);
   const meta = Object.entries(Meta ?? {}).filter(([key]) => !ownMetaKeys.has(key));
@@ -93,7 +104,10 @@ export function jobAsJson(job: Job, ref: ResourceRef): string {
   return JSON.stringify({ Job: shown }, withSortedKeys, 2);
 }
 
-/** Events and reads list a job's fields in different orders, and every handle must show the same bytes. */
+/**
+ * Events and reads list a job's fields in different orders, and every handle must show the same
+ * bytes.
+ */
 function withSortedKeys(_: string, value: unknown): unknown {
   if (typeof value !== "object" || value === null || Array.isArray(value)) return value;
   return Object.fromEntries(Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1)));

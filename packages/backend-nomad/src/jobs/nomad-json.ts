@@ -3,7 +3,10 @@
 import { isUtf8 } from "node:buffer";
 import { BackendError, type FormatAdapter, k8sJson, type ResourceRef } from "@engenho/sdk";
 
-/** Reads `{"Job": {"ID": …}}`, or the job without that wrapper. It cannot be converted to another format. */
+/**
+ * Reads `{"Job": {"ID": …}}`, or the job without that wrapper. It cannot be converted to another
+ * format.
+ */
 export const nomadJson: FormatAdapter = Object.freeze({
   name: "nomad-json",
   format: "json",
@@ -39,7 +42,10 @@ export function parseJsonJob(body: Uint8Array): Readonly<Record<string, unknown>
   return job;
 }
 
-/** Returns the reference of a Kubernetes manifest, so that the SDK can refuse its kind by name. A Kubernetes Job is refused here. */
+/**
+ * Returns the reference of a Kubernetes manifest, so that the SDK can refuse its kind by name. A
+ * Kubernetes Job is refused here.
+ */
 function kubernetesReference(body: Uint8Array): ResourceRef {
   const ref = k8sJson.reference(body);
   if (ref.kind !== "Job") return ref;

@@ -9,7 +9,10 @@ export interface CountedJob {
   readonly hasOtherCounts: boolean;
 }
 
-/** Gives each group its current count, limited to the new `scaling` range. New groups keep the count in the job file. */
+/**
+ * Gives each group its current count, limited to the new `scaling` range. New groups keep the count
+ * in the job file.
+ */
 export function withCurrentCounts(job: Partial<Job>, current: Job): CountedJob {
   let hasOtherCounts = false;
   const TaskGroups = (job.TaskGroups ?? []).map((group): TaskGroup => {
@@ -19,7 +22,8 @@ export function withCurrentCounts(job: Partial<Job>, current: Job): CountedJob {
     const Count = Math.min(Math.max(running, Min ?? 0), Max ?? Infinity);
     if (Count === (group.Count ?? Min ?? 1)) return group;
     hasOtherCounts = true;
-    // Nomad uses the count as the minimum if `scaling` has none, and that must stay the count in the file.
+    // Nomad uses the count as the minimum if `scaling` has none, and that must stay the count in
+    // the file.
     const Scaling = group.Scaling && {
       ...group.Scaling,
       Min: Min ?? Math.min(group.Count ?? 1, Count),

@@ -1,8 +1,9 @@
 /**
  * Decides whether the source that Nomad has for a version really describes that version.
  *
- * Nomad copies an older source to a version that is registered without one: a scaled job gets the source of the previous
- * version, a reverted job that of its target, and any other job that of version 0. Nothing in the response says so.
+ * Nomad copies an older source to a version that is registered without one: a scaled job gets the
+ * source of the previous version, a reverted job that of its target, and any other job that of
+ * version 0. Nothing in the response says so.
  */
 
 import { isDeepStrictEqual } from "node:util";
@@ -39,12 +40,17 @@ export async function describesJob(
   return isDeepStrictEqual(comparable(origin, preserveCounts), comparable(stored, preserveCounts));
 }
 
-/** True for a version that this backend registered, and for an unmarked first version, which cannot inherit anything. */
+/**
+ * True for a version that this backend registered, and for an unmarked first version, which cannot
+ * inherit anything.
+ */
 function broughtItsSource(job: Job): boolean {
   return job.Version === (markOf(job)?.version ?? 0);
 }
 
-/** Returns the version that was submitted with this source, or undefined if that is no longer known. */
+/**
+ * Returns the version that was submitted with this source, or undefined if that is no longer known.
+ */
 async function findOrigin(
   source: Source,
   job: Job,

@@ -1,4 +1,7 @@
-/** Throwaway stores for the conformance suite. Each has its own namespaces, so it cannot touch other jobs of the cluster. */
+/**
+ * Throwaway stores for the conformance suite. Each has its own namespaces, so it cannot touch other
+ * jobs of the cluster.
+ */
 
 import { createHash } from "node:crypto";
 import { BackendError, type ResourceRef, type StoreBackend } from "@engenho/sdk";
@@ -11,7 +14,9 @@ import { type Job, jobEndpoint, namespaceOf, type StoreScope } from "../jobs/job
 import { isOwn, markOf, mayBeOwn, withMark, withMeta } from "../jobs/marks.ts";
 import type { NomadBackendOptions } from "../nomad-options.ts";
 
-/** A scratch store. With ACLs, its token must be a management token, because it creates namespaces. */
+/**
+ * A scratch store. With ACLs, its token must be a management token, because it creates namespaces.
+ */
 export interface ScratchStore {
   readonly options: NomadBackendOptions;
   /** Any string. Different names give different stores. */
@@ -56,7 +61,10 @@ export function destroyScratch(scratch: ScratchStore): Promise<void> {
   });
 }
 
-/** Copies the jobs that one store has at a single instant into another, empty store. Writes may continue meanwhile. */
+/**
+ * Copies the jobs that one store has at a single instant into another, empty store. Writes may
+ * continue meanwhile.
+ */
 export function copyScratch(from: ScratchStore, to: ScratchStore): Promise<void> {
   const source = scopeOf(from);
   const target = scopeOf(to);

@@ -13,7 +13,10 @@ interface JobRequest extends ResourceRef {
 /** No node is in this datacenter, so the jobs stay pending even on a cluster with clients. */
 const datacenter = "engenho-conformance";
 
-/** Writes a job whose source has the request's values. They can fill a megabyte, so the parsed job has only their hash. */
+/**
+ * Writes a job whose source has the request's values. They can fill a megabyte, so the parsed job
+ * has only their hash.
+ */
 export function writeTestJob({ format, name, namespace, value, extra }: JobRequest): string {
   const values = { value, ...(extra === undefined ? {} : { extra }) };
   const hash = createHash("sha256").update(JSON.stringify(values)).digest("hex").slice(0, 16);
@@ -52,7 +55,9 @@ export function readTestJob(_: ResourceFormat, body: Uint8Array): string | undef
   return /"?value"?\s*[=:]\s*"(\w+)"/.exec(new TextDecoder().decode(body))?.[1];
 }
 
-/** HCL accepts JSON's string escapes, but `${` and `%{` start a template unless they are doubled. */
+/**
+ * HCL accepts JSON's string escapes, but `${` and `%{` start a template unless they are doubled.
+ */
 function quoted(text: string): string {
   return JSON.stringify(text).replaceAll(/[$%](?=\{)/g, "$&$&");
 }

@@ -1,5 +1,6 @@
 /**
- * Waits for a connection before a write is sent, so that a connection failure proves that it was not sent.
+ * Waits for a connection before a write is sent, so that a connection failure proves that it was
+ * not sent.
  */
 
 import { type ChannelInterface, connectivityState, status } from "@grpc/grpc-js";
@@ -10,7 +11,8 @@ import { serviceError } from "./unary-call.ts";
 const { READY, IDLE, CONNECTING } = connectivityState;
 
 /**
- * Resolves when the channel is connected or has failed. After a failure, the call itself reports the reason.
+ * Resolves when the channel is connected or has failed. After a failure, the call itself reports
+ * the reason.
  *
  * @param deadline A time on `clock`.
  * @throws ServiceError `UNAVAILABLE` if the channel is still connecting at the deadline.

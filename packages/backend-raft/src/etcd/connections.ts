@@ -1,6 +1,6 @@
 /**
- * Tracks the sockets of a client's channels. Closing a gRPC channel waits for the server to hang up and gives
- * no completion signal, but closing a store must release its sockets at once.
+ * Tracks the sockets of a client's channels. Closing a gRPC channel waits for the server to hang up
+ * and gives no completion signal, but closing a store must release its sockets at once.
  */
 
 /* oxlint-disable eslint/no-underscore-dangle -- the name of grpc-js's hook for custom credentials */
@@ -19,7 +19,9 @@ interface Expected {
   readonly take: (socket: Socket) => void;
 }
 
-/** Shared by all handles, so that each socket gets one listener however many handles are connecting. */
+/**
+ * Shared by all handles, so that each socket gets one listener however many handles are connecting.
+ */
 const expected = new Set<Expected>();
 /** The number of expectations, fulfilled or not, whose event loop turn has not ended. */
 let listening = 0;
@@ -46,7 +48,8 @@ export class Connections {
   /**
    * Modifies `credentials`, so they must not be shared.
    *
-   * @throws BackendError `unsupported` if the installed grpc-js lacks the private hook that this class wraps.
+   * @throws BackendError `unsupported` if the installed grpc-js lacks the private hook that this
+   *   class wraps.
    */
   constructor(credentials: ChannelCredentials) {
     assertConnectorHook(credentials);
@@ -84,9 +87,9 @@ export class Connections {
   }
 
   /**
-   * Captures the socket that grpc-js creates next. grpc-js exposes it only once connected, and an unanswered
-   * connection attempt would keep the process alive for minutes. Another handle's socket to the same port may
-   * be captured by mistake; it is released when it connects.
+   * Captures the socket that grpc-js creates next. grpc-js exposes it only once connected, and an
+   * unanswered connection attempt would keep the process alive for minutes. Another handle's socket
+   * to the same port may be captured by mistake; it is released when it connects.
    */
   #expect(port: number): void {
     const own: Expected = { port, take: (socket) => this.#await(socket) };
@@ -114,8 +117,9 @@ export class Connections {
 }
 
 /**
- * `_createSecureConnector` is not part of grpc-js's public API. If a release removed it, sockets would go
- * untracked: `close` would leave them open, and a member sending a large watch response would look stalled.
+ * `_createSecureConnector` is not part of grpc-js's public API. If a release removed it, sockets
+ * would go untracked: `close` would leave them open, and a member sending a large watch response
+ * would look stalled.
  */
 function assertConnectorHook(credentials: ChannelCredentials): void {
   if (typeof credentials._createSecureConnector === "function") return;

@@ -11,8 +11,8 @@ export interface Deadline {
 }
 
 /**
- * Creates a deadline at a time on `clock`. With a test clock, grpc-js gets no deadline, and `passed` is
- * called when the time is reached.
+ * Creates a deadline at a time on `clock`. With a test clock, grpc-js gets no deadline, and
+ * `passed` is called when the time is reached.
  */
 export function deadlineAt(clock: Clock, time: number, passed: () => void): Deadline {
   const left = time - clock.now();

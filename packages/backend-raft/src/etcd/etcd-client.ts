@@ -55,28 +55,36 @@ export interface EtcdClientOptions {
 const ATTEMPT_MS = 1_500;
 /** The pause between attempts. */
 const PAUSE_MS = 50;
-/** The fraction of an operation's timeout reserved for finding out whether an unanswered write happened. */
+/**
+ * The fraction of an operation's timeout reserved for finding out whether an unanswered write
+ * happened.
+ */
 export const outcomeCheckShare: number = 1 / 3;
 
 /** The fraction of a write's remaining time that may be spent on authentication. */
 const tokenShare = 1 / 2;
 
-/** The approximate HTTP/2 overhead of a response in bytes: three frames, including headers and trailers. */
+/**
+ * The approximate HTTP/2 overhead of a response in bytes: three frames, including headers and
+ * trailers.
+ */
 const FRAMING_BYTES = 64;
 
 const channelOptions = {
   "grpc.max_receive_message_length": -1,
   // With HTTP/2's default 64 KiB window, a 1 MiB body needs about 30 round trips, which can exceed
-  // ATTEMPT_MS. A window much larger than etcd's largest value would delay ping replies behind queued data.
+  // ATTEMPT_MS. A window much larger than etcd's largest value would delay ping replies behind
+  // queued data.
   "grpc-node.flow_control_window": 2 * 2 ** 20,
-  // Ignore HTTP_PROXY and similar variables: they are meant for web traffic, and a member may be on loopback.
+  // Ignore HTTP_PROXY and similar variables: they are meant for web traffic, and a member may be on
+  // loopback.
   "grpc.enable_http_proxy": 0,
   // Do not wait for DNS TXT records or let them configure the client.
   "grpc.service_config_disable_resolution": 1,
   // Do not share sockets with other clients, so that they close with this one.
   "grpc.use_local_subchannel_pool": 1,
-  // A restarted member may have a new address, as in a StatefulSet. By default grpc-js resolves only every 30
-  // s.
+  // A restarted member may have a new address, as in a StatefulSet. By default grpc-js resolves
+  // only every 30 s.
   "grpc.dns_min_time_between_resolutions_ms": 1_000,
   "grpc.initial_reconnect_backoff_ms": 50,
   "grpc.max_reconnect_backoff_ms": 1_000,
@@ -85,7 +93,10 @@ const channelOptions = {
   "grpc.keepalive_timeout_ms": 3_000,
 };
 
-/** The etcd client of one handle. It throws raw gRPC errors, because only the caller knows their outcome. */
+/**
+ * The etcd client of one handle. It throws raw gRPC errors, because only the caller knows their
+ * outcome.
+ */
 export class EtcdClient {
   /** The clock for all timeouts. */
   readonly clock: Clock;
@@ -137,8 +148,9 @@ export class EtcdClient {
   }
 
   /**
-   * Makes an idempotent call, trying one member after another until one responds or the time is up. On a
-   * timeout it rejects with a member's earlier refusal, if any, because that is more informative.
+   * Makes an idempotent call, trying one member after another until one responds or the time is up.
+   * On a timeout it rejects with a member's earlier refusal, if any, because that is more
+   * informative.
    *
    * @param share The fraction of `timeoutMs` that this call may use, from 0 to 1.
    */
@@ -163,8 +175,9 @@ export class EtcdClient {
   }
 
   /**
-   * Makes a call that must not be repeated. It retries only when the request provably had no effect, for
-   * example without a connection. It leaves part of the timeout for finding out the outcome.
+   * Makes a call that must not be repeated. It retries only when the request provably had no
+   * effect, for example without a connection. It leaves part of the timeout for finding out the
+   * outcome.
    */
   callAtMostOnce<Request, Response>(
     call: Call<Request, Response>,
@@ -188,7 +201,9 @@ export class EtcdClient {
     );
   }
 
-  /** The approximate bytes received from a member on watch streams, including incomplete messages. */
+  /**
+   * The approximate bytes received from a member on watch streams, including incomplete messages.
+   */
   streamedBytes(endpoint: string): number {
     const { connections, target } = this.#route(endpoint);
     return connections.bytesFrom(target) - (this.#responseBytes.get(endpoint) ?? 0);
@@ -329,7 +344,8 @@ export class EtcdClient {
       return metadata;
     } catch (error) {
       if (!isServiceError(error) || isRefusal(error)) throw error;
-      // Whatever happened to the authentication call, the request that needs the token was not sent.
+      // Whatever happened to the authentication call, the request that needs the token was not
+      // sent.
       throw serviceError(status.UNAVAILABLE, `No token: ${error.details}`);
     }
   }
@@ -342,7 +358,8 @@ export class EtcdClient {
   #route(endpoint: string): { readonly connections: Connections; readonly target: string } {
     const { protocol, hostname, port } = new URL(endpoint);
     const isSecure = protocol === "https:";
-    // Always with a port: grpc-js takes 443 for none, and a URL has none where it is its protocol's own.
+    // Always with a port: grpc-js takes 443 for none, and a URL has none where it is its protocol's
+    // own.
     const target = `${hostname}:${port === "" ? (isSecure ? 443 : 80) : port}`;
     if (!isSecure) return { connections: this.#insecure, target };
     this.#secure ??= new Connections(new TlsCredentials(this.#options.tls));

@@ -1,4 +1,6 @@
-/** Converts gRPC errors from etcd to `BackendError`. etcd identifies most errors only by their text. */
+/**
+ * Converts gRPC errors from etcd to `BackendError`. etcd identifies most errors only by their text.
+ */
 
 import { type ServiceError, status } from "@grpc/grpc-js";
 import { BackendError, type ErrorCode } from "@engenho/sdk";
@@ -8,12 +10,17 @@ interface Classification {
   readonly code: ErrorCode;
   /** The message for the user. etcd's own text is in the error's cause. */
   readonly reason: string;
-  /** Whether the call provably had no effect, because etcd rejects it before proposing it to Raft. */
+  /**
+   * Whether the call provably had no effect, because etcd rejects it before proposing it to Raft.
+   */
   readonly isRefusal: boolean;
   readonly retryable?: boolean;
   /** Whether another member may succeed, although retrying this one will not. */
   readonly isMemberSpecific?: boolean;
-  /** Whether to quote grpc-js's own error text. It is the only clue when the endpoint is not an etcd server. */
+  /**
+   * Whether to quote grpc-js's own error text. It is the only clue when the endpoint is not an etcd
+   * server.
+   */
   readonly isQuoted?: boolean;
   /** For connection failures: extracts the cause from grpc-js's text. */
   readonly why?: (details: string) => string;
@@ -52,7 +59,9 @@ const unreachable: Classification = {
   why: lastError,
 };
 
-/** Classification by error text (etcd's `rpctypes` and grpc-js's messages). The first match applies. */
+/**
+ * Classification by error text (etcd's `rpctypes` and grpc-js's messages). The first match applies.
+ */
 const byText: readonly (readonly [RegExp, Classification])[] = [
   [
     /^No connection established.*alert (?:certificate|bad certificate|unknown ca)/,
@@ -104,7 +113,8 @@ const byText: readonly (readonly [RegExp, Classification])[] = [
     /too many operations/,
     refusal("too_large", "the transaction exceeds etcd's operation limit (`--max-txn-ops`)"),
   ],
-  // The write that fills the database is applied and still reported as an error, so its outcome is unknown.
+  // The write that fills the database is applied and still reported as an error, so its outcome is
+  // unknown.
   [/database space exceeded/, { ...indeterminate("no_space", full), retryable: false }],
   [
     /corrupt cluster/,
@@ -192,7 +202,9 @@ export function isTooLarge(error: unknown): boolean {
   return isServiceError(error) && classify(error).code === "too_large";
 }
 
-/** Whether the auth token is no longer valid, after an etcd restart, a change of users, or expiry. */
+/**
+ * Whether the auth token is no longer valid, after an etcd restart, a change of users, or expiry.
+ */
 export function isStaleToken(details: string): boolean {
   return staleToken.test(details);
 }
@@ -220,7 +232,10 @@ export function etcdError(error: unknown): unknown {
   return new BackendError(code, reason, { outcome, retryable, cause: error });
 }
 
-/** Extracts the cause of a connection failure from grpc-js's text, as one line without the timestamp. */
+/**
+ * Extracts the cause of a connection failure from grpc-js's text, as one line without the
+ * timestamp.
+ */
 function lastError(details: string): string {
   const cause = /Last error: (.*?)(?: \(\d{4}-\d\d-[^)]*\))?\. Resolution note/s.exec(details)?.[1];
   if (cause === undefined || cause === "null") return notInTime;

@@ -1,6 +1,6 @@
 /**
- * The subset of etcd's messages that this backend uses. Field numbers and meanings are those of etcd's
- * `api/etcdserverpb/rpc.proto` and `api/mvccpb/kv.proto` (3.4 to 3.6).
+ * The subset of etcd's messages that this backend uses. Field numbers and meanings are those of
+ * etcd's `api/etcdserverpb/rpc.proto` and `api/mvccpb/kv.proto` (3.4 to 3.6).
  */
 
 import { type Message, protobuf } from "@engenho/sdk/internal";
@@ -80,7 +80,8 @@ const putRequest: Message<PutRequest> = message({
 const deleteRangeRequest: Message<KeyRange> = message(keyRange);
 
 /**
- * The revision that a condition tests. The operator is always equality, the default, so it is not encoded.
+ * The revision that a condition tests. The operator is always equality, the default, so it is not
+ * encoded.
  */
 export const compareTarget = { created: 1, modified: 2 } as const;
 
@@ -118,7 +119,10 @@ const txnRequest: Message<TxnRequest> = message({
   success: repeated(2, requestOperation),
 });
 
-/** The result of a transaction. Per-operation responses are not decoded, because we only send writes. */
+/**
+ * The result of a transaction. Per-operation responses are not decoded, because we only send
+ * writes.
+ */
 export interface TxnResponse {
   readonly header: Header | undefined;
   /** Whether the conditions held. */
@@ -181,7 +185,8 @@ const watchedEvent: Message<WatchedEvent> = message({
 });
 
 /**
- * A response on a watch stream. A progress notification has no events: all up to its revision were delivered.
+ * A response on a watch stream. A progress notification has no events: all up to its revision were
+ * delivered.
  */
 export interface WatchResponse {
   readonly header: Header | undefined;

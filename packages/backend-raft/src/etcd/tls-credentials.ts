@@ -1,4 +1,7 @@
-/** TLS for gRPC channels. grpc-js's own credentials send an IP address as the server name, which Node 25 refuses. */
+/**
+ * TLS for gRPC channels. grpc-js's own credentials send an IP address as the server name, which
+ * Node 25 refuses.
+ */
 
 import { X509Certificate } from "node:crypto";
 import { once } from "node:events";

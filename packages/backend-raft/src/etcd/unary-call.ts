@@ -1,6 +1,6 @@
 /**
- * A unary call on a raw channel. grpc-js's `Client` adds a stack capture, an event emitter and interceptors
- * to each call, which cost more than all of our own work.
+ * A unary call on a raw channel. grpc-js's `Client` adds a stack capture, an event emitter and
+ * interceptors to each call, which cost more than all of our own work.
  */
 
 import {

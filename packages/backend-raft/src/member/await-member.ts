@@ -15,8 +15,8 @@ const CHECK_TIMEOUT_MS = 1_000;
 /**
  * Resolves when the member is part of a quorum.
  *
- * @throws BackendError `unavailable` if it is not ready in time, keeps exiting, or another etcd is using its
- * address; `permission_denied`.
+ * @throws BackendError `unavailable` if it is not ready in time, keeps exiting, or another etcd is
+ *   using its address; `permission_denied`.
  */
 export async function awaitMember(
   member: Member,
@@ -46,7 +46,9 @@ export async function awaitMember(
   }
 }
 
-/** A linearizable member list needs a quorum, and its header identifies the member that responded. */
+/**
+ * A linearizable member list needs a quorum, and its header identifies the member that responded.
+ */
 async function checkReady(client: EtcdClient, member: Member): Promise<void> {
   const { nodeId, clientUrl } = member.status;
   const { header, members } = await client.retryingCall(memberListCall, { linearizable: true });
@@ -76,8 +78,8 @@ async function whyNotYet(
   const { [nodeId]: _, ...others } = peers;
   const unreachable = await unreachablePeers(others);
   const where = unreachable.map(([id, url]) => `peer ${id} (${url})`).join(", ");
-  // etcd serves clients only once it has a quorum, so an unreachable member adds nothing if peers are
-  // missing.
+  // etcd serves clients only once it has a quorum, so an unreachable member adds nothing if peers
+  // are missing.
   const reasons = [
     ...(where === "" ? [] : [`cannot connect to ${where}`]),
     ...(isUnreachable(failure.cause) && where !== "" ? [] : [failure.reason]),

@@ -8,8 +8,8 @@ import { bindable } from "./member-urls.ts";
 import { dataDirectory } from "./plan-member.ts";
 
 /**
- * How long etcd keeps old revisions. Only a disconnected handle needs them, and a database that is never
- * compacted fills up.
+ * How long etcd keeps old revisions. Only a disconnected handle needs them, and a database that is
+ * never compacted fills up.
  */
 const HISTORY = "1h";
 

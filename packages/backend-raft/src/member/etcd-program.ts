@@ -18,8 +18,8 @@ export function checkVersion(minimumVersion: unknown): void {
 }
 
 /**
- * @throws BackendError `unavailable` if the executable is missing or is not etcd, or `unsupported` if it is
- * too old. Neither is retryable.
+ * @throws BackendError `unavailable` if the executable is missing or is not etcd, or `unsupported`
+ *   if it is too old. Neither is retryable.
  */
 export async function checkProgram(path: string, minimumVersion: string): Promise<void> {
   const version = await versionOf(path);

@@ -1,6 +1,6 @@
 /**
- * Keeps a client's endpoints in step with the cluster's membership, and switches it back to the local member
- * once that recovers.
+ * Keeps a client's endpoints in step with the cluster's membership, and switches it back to the
+ * local member once that recovers.
  */
 
 import { setTimeout as sleep } from "node:timers/promises";

@@ -14,8 +14,8 @@ const flags = constants.O_RDWR | constants.O_CREAT | constants.O_NOFOLLOW;
  * @throws BackendError `locked` if any other handle holds the lock, or the system error.
  */
 export async function lockDirectory(directory: string): Promise<() => Promise<void>> {
-  // Use a raw descriptor: garbage collection would close a FileHandle and release its lock. Children do not
-  // inherit it.
+  // Use a raw descriptor: garbage collection would close a FileHandle and release its lock.
+  // Children do not inherit it.
   const descriptor = await promisify(open)(join(directory, "_lock"), flags, 0o600);
   const unlock = (): Promise<void> => promisify(close)(descriptor);
   let isLocked = false;

@@ -16,7 +16,10 @@ export class LogFile {
     this.path = path;
   }
 
-  /** Rotates a large log to `<path>.1`, replacing the previous one. Returns the offset of the next line. */
+  /**
+   * Rotates a large log to `<path>.1`, replacing the previous one. Returns the offset of the next
+   * line.
+   */
   async begin(): Promise<number> {
     const size = await this.#size();
     if (size < MAX_BYTES) return size;

@@ -26,7 +26,10 @@ const routineWarnings = [
 /** Plain-text lines from invalid flags and from panics. */
 const plain = /^(?:flag |bad flag |invalid (?:boolean )?(?:value|flag) |panic:|fatal error:)/;
 
-/** Parses a log line. Lines that are not JSON come from the shell, or from etcd before its logger starts. */
+/**
+ * Parses a log line. Lines that are not JSON come from the shell, or from etcd before its logger
+ * starts.
+ */
 export function readLogLine(line: string): LogLine {
   try {
     const { level, msg, error } = JSON.parse(line) as Readonly<Record<string, unknown>>;

@@ -1,6 +1,6 @@
 /**
- * The driver for a store with a local member. It adds the member's state to errors, and stops the member on
- * close.
+ * The driver for a store with a local member. It adds the member's state to errors, and stops the
+ * member on close.
  */
 
 import {

@@ -21,7 +21,10 @@ export function checkNodeId(nodeId: unknown): string {
   );
 }
 
-/** @throws TypeError for an invalid URL, and for `http` on a non-loopback address without `insecure`. */
+/**
+ * @throws TypeError for an invalid URL, and for `http` on a non-loopback address without
+ *   `insecure`.
+ */
 export function checkUrl(name: string, url: unknown, policy: UrlPolicy): string {
   const parsed = typeof url === "string" && urlPattern.test(url) ? URL.parse(url) : null;
   if (parsed === null || parsed.port === "")
@@ -46,7 +49,10 @@ export function defaultClientUrl(peerUrl: string): string {
   return url.origin;
 }
 
-/** The URL to listen on. etcd cannot bind a host name, which may also resolve differently in a container. */
+/**
+ * The URL to listen on. etcd cannot bind a host name, which may also resolve differently in a
+ * container.
+ */
 export function bindable(url: string): string {
   const { protocol, hostname, port } = new URL(url);
   const isAddress = hostname === "localhost" || isIP(hostname.replace(/^\[|\]$/g, "")) !== 0;

@@ -1,4 +1,7 @@
-/** Decides how a node starts: from its options the first time, and from its log directory afterwards. */
+/**
+ * Decides how a node starts: from its options the first time, and from its log directory
+ * afterwards.
+ */
 
 import { existsSync } from "node:fs";
 import { join } from "node:path";
@@ -43,8 +46,8 @@ export function dataDirectory(logDir: string): string {
 /**
  * Returns the configuration to start with.
  *
- * @throws BackendError `conflict` if the directory belongs to another node or to an unfinished first start
- * with other peers; `corrupt` if its Raft log is missing.
+ * @throws BackendError `conflict` if the directory belongs to another node or to an unfinished
+ *   first start with other peers; `corrupt` if its Raft log is missing.
  * @throws TypeError if a first start has no peers, or the options do not fit the stored URLs.
  */
 export async function planMember(logDir: string, settings: MemberSettings): Promise<MemberRecord> {
@@ -72,9 +75,9 @@ export async function planMember(logDir: string, settings: MemberSettings): Prom
 }
 
 /**
- * etcd derives the cluster id from the founding peers, so with different ones this node would never find the
- * others. We still must not delete its data: `joined` is recorded only after the node joins a quorum, so a
- * node that crashed in between may have voted and acknowledged writes.
+ * etcd derives the cluster id from the founding peers, so with different ones this node would never
+ * find the others. We still must not delete its data: `joined` is recorded only after the node
+ * joins a quorum, so a node that crashed in between may have voted and acknowledged writes.
  */
 function checkPeers(
   logDir: string,

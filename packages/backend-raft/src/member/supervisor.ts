@@ -1,6 +1,6 @@
 /**
- * Runs a program that exits with this process, even after SIGKILL. A supervising shell reads a pipe that only
- * this process holds open, and kills the program when the pipe closes.
+ * Runs a program that exits with this process, even after SIGKILL. A supervising shell reads a pipe
+ * that only this process holds open, and kills the program when the pipe closes.
  */
 
 import { spawn } from "node:child_process";
@@ -36,7 +36,10 @@ export interface SupervisedProcess {
   readonly pid: number | undefined;
   /** Resolves when the program exits, with a description such as `exit code 1` or `SIGKILL`. */
   readonly ended: Promise<string>;
-  /** Sends SIGTERM, then SIGKILL after the grace period. Resolves when the program has exited. Idempotent. */
+  /**
+   * Sends SIGTERM, then SIGKILL after the grace period. Resolves when the program has exited.
+   * Idempotent.
+   */
   stop(): Promise<void>;
 }
 
@@ -78,8 +81,8 @@ export async function startSupervised(
       supervisor.stdin.write("end\n");
       const killTimer = setTimeout(() => {
         supervisor.stdin.destroy();
-        // The subshell that reads the pipe may be gone. The pid cannot have been reused, because the shell
-        // has not reaped it.
+        // The subshell that reads the pipe may be gone. The pid cannot have been reused, because
+        // the shell has not reaped it.
         if (pid !== undefined) killIfThere(pid);
       }, TIMEOUT_MS);
       await ended;

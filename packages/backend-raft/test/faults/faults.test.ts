@@ -1,6 +1,6 @@
 /**
- * Runs clients and watches on a real cluster through each fault once. `npm run soak` continues for ten
- * minutes.
+ * Runs clients and watches on a real cluster through each fault once. `npm run soak` continues for
+ * ten minutes.
  */
 
 import { etcd, serverForTests } from "@engenho/testbed";

@@ -1,4 +1,7 @@
-/** Runs every fault that the machine supports on a three-member cluster, with handles on each member. */
+/**
+ * Runs every fault that the machine supports on a three-member cluster, with handles on each
+ * member.
+ */
 
 import type { StoreBackend } from "@engenho/sdk";
 import { type FoundServer, networkProblem, startEtcd } from "@engenho/testbed";

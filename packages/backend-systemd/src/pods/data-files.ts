@@ -1,4 +1,7 @@
-/** Writes the files that a Pod reads. They can contain secrets, so only root can enter the Pod's directory on the host. */
+/**
+ * Writes the files that a Pod reads. They can contain secrets, so only root can enter the Pod's
+ * directory on the host.
+ */
 
 import { chmod, chown, mkdir, readdir, readFile, rm, stat, writeFile } from "node:fs/promises";
 import { join, relative } from "node:path";
@@ -21,7 +24,10 @@ export interface DataDirectory {
   readonly kept?: readonly string[];
 }
 
-/** Makes the subdirectory contain exactly these files, replacing each one atomically. Modes do not depend on the umask. */
+/**
+ * Makes the subdirectory contain exactly these files, replacing each one atomically. Modes do not
+ * depend on the umask.
+ */
 export async function writeData(
   podDirectory: string,
   { name, files, group, kept = [] }: DataDirectory,

@@ -31,7 +31,10 @@ const output = [
   "--quiet",
 ];
 
-/** Runs journalctl with these arguments. Leaving the iteration ends it. @throws BackendError `unavailable` if it fails. */
+/**
+ * Runs journalctl with these arguments. Leaving the iteration ends it.
+ * @throws BackendError `unavailable` if it fails.
+ */
 export async function* readJournal(
   selection: readonly string[],
   signal: AbortSignal,

@@ -1,6 +1,7 @@
 /**
- * Pods whose units an earlier release wrote. Those units call the container runtime directly and record nothing. Such a Pod
- * keeps its units until its spec changes, so that an upgrade restarts nothing.
+ * Pods whose units an earlier release wrote. Those units call the container runtime directly and
+ * record nothing. Such a Pod keeps its units until its spec changes, so that an upgrade restarts
+ * nothing.
  */
 
 import { join } from "node:path";
@@ -17,7 +18,10 @@ export function hasLegacyUnits(sandbox: WrittenUnit | undefined): boolean {
   return sandbox !== undefined && !sandbox.text.includes(`/${scriptPath} `);
 }
 
-/** Writes the files from which those units read variables. A container whose variables do not fit keeps its file. */
+/**
+ * Writes the files from which those units read variables. A container whose variables do not fit
+ * keeps its file.
+ */
 export async function writeEnvironmentFiles(
   directory: PodDirectory,
   { variables }: PodFiles,

@@ -22,7 +22,10 @@ interface LivePodOptions {
   readonly isStatusOnly: boolean;
 }
 
-/** The object has `status`, `metadata` during a delete, and the state of each unit under the unit's name without its suffix. */
+/**
+ * The object has `status`, `metadata` during a delete, and the state of each unit under the unit's
+ * name without its suffix.
+ */
 export async function livePod(
   observed: ObservedPod,
   parts: SupervisorParts,

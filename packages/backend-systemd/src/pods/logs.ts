@@ -1,4 +1,7 @@
-/** A container's output, from the journal. As in Kubernetes, a log belongs to one run of the container. */
+/**
+ * A container's output, from the journal. As in Kubernetes, a log belongs to one run of the
+ * container.
+ */
 
 import { setTimeout as sleep } from "node:timers/promises";
 import { BackendError, type LogSelection } from "@engenho/sdk";
@@ -7,7 +10,10 @@ import { hasStopped, type ObservedContainer, type ObservedPod } from "./observe-
 import { containerUnitName } from "./pod.ts";
 import type { Run } from "./pod-directory.ts";
 
-/** How often a followed log is read. Polling shares the code of a plain read, and is unaffected by journal rotation. */
+/**
+ * How often a followed log is read. Polling shares the code of a plain read, and is unaffected by
+ * journal rotation.
+ */
 const pollMs = 300;
 
 export interface LogSource {
@@ -61,7 +67,8 @@ export async function openLogs(
         position = `--after-cursor=${entry.cursor}`;
         yield entry;
       }
-      // The last output of a container reaches the journal a moment after its end, so it is read once more.
+      // The last output of a container reaches the journal a moment after its end, so it is read
+      // once more.
       if (options.follow !== true || wasOver) return;
       wasOver = isOver;
       tail = undefined;
@@ -71,7 +78,10 @@ export async function openLogs(
   return format(entries(), options.timestamps === true);
 }
 
-/** Yields the last lines before `until`. For no lines, it yields an empty entry that has the position of the last one. */
+/**
+ * Yields the last lines before `until`. For no lines, it yields an empty entry that has the
+ * position of the last one.
+ */
 async function* readTail(
   selection: readonly string[],
   until: number,

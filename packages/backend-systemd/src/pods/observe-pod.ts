@@ -35,7 +35,8 @@ export async function observePod(
     return { pod, hasLegacyUnits: false, isFinished: false, containers };
   }
   const observeContainer = async (container: Container): Promise<ObservedContainer> => {
-    // The unit is read first. The script records a run before the unit becomes active, and its end before it becomes inactive.
+    // The unit is read first. The script records a run before the unit becomes active, and its end
+    // before it becomes inactive.
     const unitState =
       (await manager.property<string>(containerUnitName(pod, container), "ActiveState")) ??
       "inactive";

@@ -1,6 +1,7 @@
 /**
- * A Pod's directory on the host. It has a subdirectory for each volume of files, `_run` for the script, `_volumes` for
- * empty directories, and `_state`, where the script and the store record what has happened.
+ * A Pod's directory on the host. It has a subdirectory for each volume of files, `_run` for the
+ * script, `_volumes` for empty directories, and `_state`, where the script and the store record
+ * what has happened.
  */
 
 import { existsSync, readFileSync } from "node:fs";
@@ -39,7 +40,10 @@ export interface ContainerRecord {
   readonly waiting?: Waiting | undefined;
   /** Whether it will not run again. */
   readonly isDone: boolean;
-  /** Whether it is done without having done its work. A container that was interrupted can still exit with 0. */
+  /**
+   * Whether it is done without having done its work. A container that was interrupted can still
+   * exit with 0.
+   */
   readonly hasFailed?: boolean;
   /** When its startup probe succeeded. */
   readonly startedUp?: number | undefined;
@@ -83,7 +87,8 @@ export class PodDirectory {
   }
 
   container(name: string): ContainerRecord {
-    // The script writes these in the opposite order, so a container that is done always has its last run.
+    // The script writes these in the opposite order, so a container that is done always has its
+    // last run.
     const [outcome] = this.#words(`${name}.done`);
     const waiting = this.#waiting(name);
     const run = this.#run(`${name}.run`, `${name}.message`);
@@ -103,7 +108,10 @@ export class PodDirectory {
     };
   }
 
-  /** The spec that the Pod's units run, in JSON. It is written last, so a Pod without it may be incomplete. */
+  /**
+   * The spec that the Pod's units run, in JSON. It is written last, so a Pod without it may be
+   * incomplete.
+   */
   installedSpec(): string | undefined {
     return this.#read("spec.json");
   }
@@ -133,7 +141,10 @@ export class PodDirectory {
     await replaceFile(this.#pathOf("replaced"), new Uint8Array());
   }
 
-  /** Overrides the grace period of the next stop. Does nothing for a Pod that has never been started. */
+  /**
+   * Overrides the grace period of the next stop. Does nothing for a Pod that has never been
+   * started.
+   */
   async setGracePeriod(seconds: number): Promise<void> {
     if (this.#has("")) await replaceFile(this.#pathOf("grace"), Buffer.from(`${seconds}\n`));
   }
@@ -152,7 +163,9 @@ export class PodDirectory {
     await rm(this.path, { recursive: true, force: true });
   }
 
-  /** The line is `RESTARTS STARTED FINISHED EXIT-CODE REASON ID`, and `FINISHED` is 0 while it runs. */
+  /**
+   * The line is `RESTARTS STARTED FINISHED EXIT-CODE REASON ID`, and `FINISHED` is 0 while it runs.
+   */
   #run(file: string, messageFile: string): Run | undefined {
     const [restarts, started, finished, exitCode, reason = "", id] = this.#words(file);
     if (id === undefined) return undefined;

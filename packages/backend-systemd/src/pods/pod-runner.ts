@@ -21,8 +21,8 @@ import type { Container } from "./spec/container.ts";
 import { specChange } from "./spec-change.ts";
 
 /**
- * Why a Pod is brought up to date. Only `repair`, an apply of the unchanged manifest, undoes what an administrator did to its
- * units.
+ * Why a Pod is brought up to date. Only `repair`, an apply of the unchanged manifest, undoes what
+ * an administrator did to its units.
  */
 export type Occasion = "update" | "repair";
 
@@ -44,7 +44,10 @@ export class PodRunner {
     return [...new Set(units.map((name) => podNameOfUnit(name, prefix)))];
   }
 
-  /** @throws ForeignObjectError If a unit that is not the store's has the name of one of the Pod's units. */
+  /**
+   * @throws ForeignObjectError If a unit that is not the store's has the name of one of the Pod's
+   *   units.
+   */
   checkOwnership(pod: Pod): void {
     const { files, adopt } = this.#parts;
     const [foreign] = renderUnits(pod).flatMap((unit) => files.findForeign(unit) ?? []);
@@ -54,7 +57,10 @@ export class PodRunner {
     );
   }
 
-  /** Resolves when systemd has queued the jobs. Returns why the Pod does not run, if the store knows of a reason. */
+  /**
+   * Resolves when systemd has queued the jobs. Returns why the Pod does not run, if the store knows
+   * of a reason.
+   */
   async run(pod: Pod, podFiles: PodFiles, occasion: Occasion): Promise<string | undefined> {
     const { root, files } = this.#parts;
     const directory = new PodDirectory(root, pod.name);
@@ -88,7 +94,8 @@ export class PodRunner {
     let refusal: string | undefined;
     if (isLegacy && !isReplaced) {
       await writeEnvironmentFiles(directory, podFiles);
-      // These units do not record that a container has done its work, so a start would run it again.
+      // These units do not record that a container has done its work, so a start would run it
+      // again.
       if (occasion === "repair" && pod.spec.restartPolicy === "Always")
         refusal = await this.#start(renderUnits(pod)[0], false);
     } else {
@@ -176,7 +183,10 @@ export class PodRunner {
     if (isLoaded) await manager.reload();
   }
 
-  /** As a kubelet does, stops a Pod that only finalizers keep. Its status and logs stay until it is deleted. */
+  /**
+   * As a kubelet does, stops a Pod that only finalizers keep. Its status and logs stay until it is
+   * deleted.
+   */
   async #terminate(pod: Pod, directory: PodDirectory): Promise<void> {
     const grace = pod.metadata.get("deletionGracePeriodSeconds");
     if (!directory.wasTerminated()) {
@@ -191,7 +201,10 @@ export class PodRunner {
       await this.#parts.manager.stop(sandboxUnitName(pod.name), AbortSignal.abort());
   }
 
-  /** @param overwrites Whether edited and outdated files are overwritten and the Pod is started. Missing files are always written. */
+  /**
+   * @param overwrites Whether edited and outdated files are overwritten and the Pod is started.
+   *   Missing files are always written.
+   */
   async #installUnits(
     pod: Pod,
     directory: PodDirectory,
@@ -210,12 +223,16 @@ export class PodRunner {
     return await this.#start(main, toWrite.length > 0);
   }
 
-  /** Enables the sandbox's unit and starts it, which also starts any of its containers that have stopped. */
+  /**
+   * Enables the sandbox's unit and starts it, which also starts any of its containers that have
+   * stopped.
+   */
   async #start(main: Unit, hasNewFiles: boolean): Promise<string | undefined> {
     const { files, host, manager, autoReload } = this.#parts;
     if (files.missingLinks(main).length > 0) {
       files.enable(main);
-      // A link that a power loss removes would look like the work of an administrator, and would not be restored.
+      // A link that a power loss removes would look like the work of an administrator, and would
+      // not be restored.
       for (const link of main.links) await syncDirectory(dirname(join(host.unitDirectory, link)));
       await syncDirectory(host.unitDirectory);
     }
@@ -226,7 +243,10 @@ export class PodRunner {
     return await manager.start(main.name, "Start");
   }
 
-  /** As in Kubernetes, only these containers restart, and one that has done its work does not run again. */
+  /**
+   * As in Kubernetes, only these containers restart, and one that has done its work does not run
+   * again.
+   */
   async #swapImages(
     pod: Pod,
     directory: PodDirectory,
@@ -259,7 +279,10 @@ export class PodRunner {
   }
 }
 
-/** Ignores the description, whose hash also changes with details of the spec that do not affect the units. */
+/**
+ * Ignores the description, whose hash also changes with details of the spec that do not affect the
+ * units.
+ */
 function isSameText(a: string, b: string): boolean {
   const description = /^Description=.*/m;
   return a.replace(description, "") === b.replace(description, "");

@@ -1,4 +1,7 @@
-/** Kubernetes' `status` of a Pod. It depends only on what was observed, so it stays the same while nothing happens. */
+/**
+ * Kubernetes' `status` of a Pod. It depends only on what was observed, so it stays the same while
+ * nothing happens.
+ */
 
 import { type ContainerStatus, containerStatus, timestamp } from "./container-status.ts";
 import {

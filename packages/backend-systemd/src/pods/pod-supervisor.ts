@@ -228,7 +228,8 @@ export class PodSupervisor implements Supervisor {
   #run(tracked: TrackedPod, occasion: Occasion): Promise<readonly string[]> {
     const { pod } = tracked;
     return this.#queue.enqueue(pod.name, async () => {
-      // A Pod that is refreshed because its ConfigMap changed may have been replaced or deleted in the meantime.
+      // A Pod that is refreshed because its ConfigMap changed may have been replaced or deleted in
+      // the meantime.
       if (this.#pods.get(pod.name) !== tracked || tracked.deletion !== undefined) return [];
       const files = this.#render(tracked);
       const notRun = await this.#runner.run(pod, files, occasion);
@@ -252,7 +253,10 @@ export class PodSupervisor implements Supervisor {
     return inBatches(dependents, (tracked) => this.#refresh(tracked));
   }
 
-  /** One Pod that cannot run, for example because its unit is masked, must not fail a call about something else. */
+  /**
+   * One Pod that cannot run, for example because its unit is masked, must not fail a call about
+   * something else.
+   */
   async #noteRefusal(name: string, work: () => Promise<unknown>): Promise<void> {
     try {
       await work();
@@ -280,7 +284,10 @@ export class PodSupervisor implements Supervisor {
     });
   }
 
-  /** Once the directory of a deleted Pod is gone, a new observation would show a Pod that has never started. */
+  /**
+   * Once the directory of a deleted Pod is gone, a new observation would show a Pod that has never
+   * started.
+   */
   async #observe(tracked: TrackedPod): Promise<ObservedPod> {
     const observed = tracked.final ?? (await observePod(tracked.pod, this.#parts));
     return tracked.final ?? observed;

@@ -83,7 +83,10 @@ export function probeUnitName(pod: Pod, container: Container): string {
   return `${pod.name}_${container.name}_probes.service`;
 }
 
-/** The description of the sandbox's unit. Its hash identifies the spec that the units were first written for. */
+/**
+ * The description of the sandbox's unit. Its hash identifies the spec that the units were first
+ * written for.
+ */
 export function descriptionOf({ ref, specJson }: Pod): string {
   const hash = createHash("sha256").update(specJson).digest("hex");
   return `Pod ${ref.namespace}/${ref.name} ${hash.slice(0, 16)}`;
@@ -94,7 +97,10 @@ export function isMarkedForDeletion(pod: Pod): boolean {
   return typeof pod.metadata.get("deletionTimestamp") === "string";
 }
 
-/** Returns an empty mapping for anything else. Metadata is the store's concern, and is not validated here. */
+/**
+ * Returns an empty mapping for anything else. Metadata is the store's concern, and is not validated
+ * here.
+ */
 export function mappingOf(value: ManifestValue | undefined): Mapping {
   return value instanceof Map ? (value as Mapping) : new Map();
 }

@@ -13,7 +13,8 @@ export type SpecChange =
   | { readonly type: "other" };
 
 /**
- * Compares meanings and not texts, because a client that changes a label may also reorder the spec or fill in its defaults.
+ * Compares meanings and not texts, because a client that changes a label may also reorder the spec
+ * or fill in its defaults.
  *
  * @param installed The spec that the host runs, in JSON, if it was recorded.
  */

@@ -1,4 +1,7 @@
-/** Finds the parts of a unit that systemd would ignore. The running manager only writes that to its journal. */
+/**
+ * Finds the parts of a unit that systemd would ignore. The running manager only writes that to its
+ * journal.
+ */
 
 import { isRemoval, lineProblem, unitProblem } from "./remark-wording.ts";
 import { fieldOf, type RenderedUnit } from "./render-unit.ts";
@@ -23,7 +26,8 @@ export async function analyzeUnit(unit: RenderedUnit): Promise<Analysis> {
   const remarks = all.filter((remark) => remark.isWarning || removals.includes(remark));
   const ofLines = remarks.filter(({ line }) => line !== undefined);
   const ofUnit = remarks.filter(({ line }) => line === undefined);
-  // The other remarks on the whole unit are about its dependencies, which the analysis does not see.
+  // The other remarks on the whole unit are about its dependencies, which the analysis does not
+  // see.
   const ignored = ofUnit.filter(({ message }) => /ignoring/i.test(message));
   const fatal = ofUnit.filter(({ message }) => /refusing/i.test(message));
   const describe = (remark: Remark): string => describeRemark(remark, unit);
@@ -46,7 +50,9 @@ function describeRemark({ line, message }: Remark, unit: RenderedUnit): string {
   return `${place}: ${lineProblem(message, assignment?.key)}`;
 }
 
-/** systemd drops a capability that it does not know, such as one without `CAP_`, and logs nothing. */
+/**
+ * systemd drops a capability that it does not know, such as one without `CAP_`, and logs nothing.
+ */
 async function unknownCapabilities(unit: RenderedUnit): Promise<readonly string[]> {
   const lists = unit.assignments.filter(({ key }) =>
     /^(AmbientCapabilities|CapabilityBoundingSet)$/.test(key),

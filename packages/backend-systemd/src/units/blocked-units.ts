@@ -12,7 +12,10 @@ interface Sources extends Pick<SupervisorParts, "manager"> {
   readonly units: ReadonlyMap<string, RenderedUnit>;
 }
 
-/** Returns the triggers that failed when the unit was deleted, or the units that require it if it has failed. */
+/**
+ * Returns the triggers that failed when the unit was deleted, or the units that require it if it
+ * has failed.
+ */
 export async function blockedBy(
   name: string,
   { links, manager, units }: Sources,

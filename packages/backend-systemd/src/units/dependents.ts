@@ -1,4 +1,6 @@
-/** Finds the units that a delete stops, and that cannot start again until the deleted unit is back. */
+/**
+ * Finds the units that a delete stops, and that cannot start again until the deleted unit is back.
+ */
 
 import type { Manager } from "../manager.ts";
 import { stoppedWith } from "./restart-listener.ts";
@@ -13,8 +15,8 @@ export async function runningDependents(
 }
 
 /**
- * The candidates that still require the deleted unit. The others must not be marked for a start: the next open would start
- * them without their mount, or the limits of their slice.
+ * The candidates that still require the deleted unit. The others must not be marked for a start:
+ * the next open would start them without their mount, or the limits of their slice.
  */
 export async function stillRequiring(
   deleted: string,

@@ -40,7 +40,8 @@ export function findDrift(
   if (written === undefined)
     return files.locate(unit.path) === join(host.unitDirectory, unit.path) ? "replaced" : "missing";
   if (marks.read(unit.name)?.step === "write") return "interrupted";
-  // An intact file with another text is that of an earlier revision. A file without a checksum may have been edited.
+  // An intact file with another text is that of an earlier revision. A file without a checksum may
+  // have been edited.
   if (written.text !== unit.text) return written.isIntact ? "interrupted" : "edited";
   return links.missing(unit).length > 0 ? "disabled" : undefined;
 }

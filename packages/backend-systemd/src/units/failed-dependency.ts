@@ -1,4 +1,7 @@
-/** Finds the unit whose failure keeps another from running. systemd leaves that other unit inactive, and does not say why. */
+/**
+ * Finds the unit whose failure keeps another from running. systemd leaves that other unit inactive,
+ * and does not say why.
+ */
 
 import type { Manager, UnitState } from "../manager.ts";
 

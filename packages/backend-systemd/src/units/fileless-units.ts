@@ -1,4 +1,7 @@
-/** Finds signs that a unit without a file is in use. A store that took it over would stop it, and remove what belongs to it. */
+/**
+ * Finds signs that a unit without a file is in use. A store that took it over would stop it, and
+ * remove what belongs to it.
+ */
 
 import { isRunning } from "../manager.ts";
 import type { SupervisorParts } from "../supervisor.ts";
@@ -19,7 +22,10 @@ interface Sources extends Pick<SupervisorParts, "autoReload" | "files" | "manage
   readonly units: ReadonlyMap<string, RenderedUnit>;
 }
 
-/** Says how another owner uses the unit. Returns undefined if none does, or if the store has the unit already. */
+/**
+ * Says how another owner uses the unit. Returns undefined if none does, or if the store has the
+ * unit already.
+ */
 export async function findForeignUse(name: string, sources: Sources): Promise<string | undefined> {
   const { files, units } = sources;
   if (isDropIn(name) || isTemplate(name) || units.has(name)) return undefined;

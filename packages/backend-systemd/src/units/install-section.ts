@@ -9,7 +9,10 @@ import { type Assignment, lastAssignment, readAssignments } from "./unit-syntax.
 export interface Installation {
   /** Relative to the unit directory: `multi-user.target.wants/web.service`, or an alias. */
   readonly links: readonly string[];
-  /** The unit that an apply starts: this one, or a template's `DefaultInstance`. Undefined if it is not enabled. */
+  /**
+   * The unit that an apply starts: this one, or a template's `DefaultInstance`. Undefined if it is
+   * not enabled.
+   */
   readonly starts: string | undefined;
   /** The units that pull this one in. */
   readonly wantedBy: readonly NamedUnit[];
@@ -91,7 +94,10 @@ function aliasLinks({ unit, field }: NamedUnit, name: string): readonly string[]
   return alias === name ? [] : [alias];
 }
 
-/** The links that an earlier text asked for. That text may have been edited into one that is not valid. */
+/**
+ * The links that an earlier text asked for. That text may have been edited into one that is not
+ * valid.
+ */
 export function linksIn(name: string, text: string): readonly string[] {
   try {
     return readInstallation(name, readAssignments(text), ({ key }) => key).links;

@@ -1,4 +1,7 @@
-/** Warns of units that `[Install]` names and the store does not have. Such a warning ends when that unit is applied. */
+/**
+ * Warns of units that `[Install]` names and the store does not have. Such a warning ends when that
+ * unit is applied.
+ */
 
 import type { UnitFiles } from "../unit-files.ts";
 import type { RenderedUnit } from "./render-unit.ts";
@@ -23,7 +26,8 @@ export function missingUnits(
       unit,
       warning: `${name}: ${field} names ${unit}, which does not exist and so will not start it at boot`,
     })),
-    // Enabling them would change units that are not the store's, and those that are have their own Install section.
+    // Enabling them would change units that are not the store's, and those that are have their own
+    // Install section.
     ...also.map(({ unit, field }) => ({
       unit,
       warning: `${name}: ${field} does not enable ${unit}: apply that unit too, or enable it with systemctl`,

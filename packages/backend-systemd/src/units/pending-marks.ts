@@ -1,6 +1,6 @@
 /**
- * Hidden files that say which units have an unfinished apply. Without them, a unit that a crash left disabled or stopped
- * would look like one that an administrator has disabled or stopped.
+ * Hidden files that say which units have an unfinished apply. Without them, a unit that a crash
+ * left disabled or stopped would look like one that an administrator has disabled or stopped.
  */
 
 import { createHash } from "node:crypto";

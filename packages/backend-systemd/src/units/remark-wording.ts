@@ -1,6 +1,7 @@
 /**
- * Words systemd's remarks on a unit without any part of a value, which may be a secret. systemd quotes values anywhere in a
- * message, and may split, unescape or expand them first, so they cannot be cut out.
+ * Words systemd's remarks on a unit without any part of a value, which may be a secret. systemd
+ * quotes values anywhere in a message, and may split, unescape or expand them first, so they cannot
+ * be cut out.
  */
 
 const lineProblems: readonly (readonly [pattern: RegExp, problem: string])[] = [
@@ -53,7 +54,10 @@ export function lineProblem(message: string, key: string | undefined): string {
   return `${known[1]}${replacementAdvice(key)}`;
 }
 
-/** The results of systemd's checks of a whole unit are fixed sentences, except those with a colon, quotes or a path. */
+/**
+ * The results of systemd's checks of a whole unit are fixed sentences, except those with a colon,
+ * quotes or a path.
+ */
 export function unitProblem(message: string): string {
   const isFixed = /^[^:"/]*\. (Refusing|Ignoring)\.$/.test(message);
   return isFixed ? `systemd reports: ${message}` : `systemd does not accept a setting: ${advice}`;

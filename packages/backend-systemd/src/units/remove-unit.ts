@@ -59,7 +59,9 @@ async function leaveUnit(
   if (autoReload) await manager.reload();
 }
 
-/** The unit if it is loaded, or the loaded instances of a template that have no file of their own. */
+/**
+ * The unit if it is loaded, or the loaded instances of a template that have no file of their own.
+ */
 async function loadedUsers(
   name: string,
   { files, manager }: RemovalParts,
@@ -68,7 +70,10 @@ async function loadedUsers(
   return (await manager.instancesOf(name)).filter((unit) => files.locate(unit) === undefined);
 }
 
-/** An administrator's drop-ins would otherwise apply to the next unit of this name. Those of packages and of any store stay. */
+/**
+ * An administrator's drop-ins would otherwise apply to the next unit of this name. Those of
+ * packages and of any store stay.
+ */
 function removeDropIns(name: string, { files, host }: RemovalParts): void {
   for (const path of files.dropInsOf(name)) {
     const directory = dirname(path);

@@ -1,4 +1,7 @@
-/** Writes the mappings of a `spec` as the sections of a unit file. Values are in systemd's own syntax. */
+/**
+ * Writes the mappings of a `spec` as the sections of a unit file. Values are in systemd's own
+ * syntax.
+ */
 
 import { DecimalNumber, type ManifestValue } from "@engenho/sdk";
 import { asMapping, type Mapping, refuse } from "../manifest.ts";

@@ -21,7 +21,10 @@ import { type Assignment, lastAssignment, readAssignments } from "./unit-syntax.
 export interface RenderedUnit extends Installation {
   /** The unit's name, or the path of a drop-in. */
   readonly name: string;
-  /** The file, relative to the unit directory. It differs from `name` for an instance that uses its template. */
+  /**
+   * The file, relative to the unit directory. It differs from `name` for an instance that uses its
+   * template.
+   */
   readonly path: string;
   readonly text: string;
   readonly assignments: readonly Assignment[];
@@ -30,7 +33,8 @@ export interface RenderedUnit extends Installation {
 }
 
 /**
- * The text for a given manifest must never change: a stored unit whose file differs from it counts as edited.
+ * The text for a given manifest must never change: a stored unit whose file differs from it counts
+ * as edited.
  *
  * @throws BackendError `invalid_manifest`, with the invalid field, or `invalid_reference`.
  */
@@ -64,12 +68,18 @@ export function fieldOf(
   return /^[A-Za-z][\w-]*$/.test(key) ? `${key} in line ${firstLine}` : `line ${firstLine}`;
 }
 
-/** The drop-in that holds an instance's settings. No DropIn resource can have this name, and it is read before theirs. */
+/**
+ * The drop-in that holds an instance's settings. No DropIn resource can have this name, and it is
+ * read before theirs.
+ */
 export function instancePath(name: string): string {
   return `${name}.d/+instance.conf`;
 }
 
-/** A file of the instance's own would hide the template. That is intended only if the instance says what it runs. */
+/**
+ * A file of the instance's own would hide the template. That is intended only if the instance says
+ * what it runs.
+ */
 function usesTemplate(name: string, assignments: readonly Assignment[]): boolean {
   if (isDropIn(name) || !instanceOf(name)) return false;
   return !assignments.find(({ key }) => key === "ExecStart")?.value;

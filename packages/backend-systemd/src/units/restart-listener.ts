@@ -1,4 +1,7 @@
-/** Starts a socket or an automount whose service or mount is running. systemd refuses to do that by itself. */
+/**
+ * Starts a socket or an automount whose service or mount is running. systemd refuses to do that by
+ * itself.
+ */
 
 import { isRunning, type Manager } from "../manager.ts";
 

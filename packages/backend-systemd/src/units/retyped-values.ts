@@ -9,7 +9,10 @@ import type { Settings } from "./settings.ts";
 /** The types of settings that hold free text, as systemd prints them. */
 const textTypes = /^(STRING|PATH|ENVIRON|FILE$|URL|LABEL|SOCKET |NETWORKINTERFACE)/;
 
-/** Among the settings whose type systemd does not print, those that hold free text. Newer ones may accept booleans. */
+/**
+ * Among the settings whose type systemd does not print, those that hold free text. Newer ones may
+ * accept booleans.
+ */
 const textKeys = [
   /^(Socket)?(User|Group)$|^SupplementaryGroups$/,
   /^(Assert|Condition)(Credential|Environment|Group|Host|KernelCommandLine|PathIsDirectory|User)$/,
@@ -20,8 +23,8 @@ const textKeys = [
 ];
 
 /**
- * Returns the fields that need quotes. Writing them as they were typed would not be enough: `get` translates the manifest,
- * and applying its output would then change the unit.
+ * Returns the fields that need quotes. Writing them as they were typed would not be enough: `get`
+ * translates the manifest, and applying its output would then change the unit.
  *
  * @param entry An entry that `renderUnit` accepts, with sections as mappings.
  */

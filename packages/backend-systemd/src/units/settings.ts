@@ -1,4 +1,7 @@
-/** The settings that the installed systemd knows. It ignores any other setting, and only logs a warning. */
+/**
+ * The settings that the installed systemd knows. It ignores any other setting, and only logs a
+ * warning.
+ */
 
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
@@ -21,7 +24,10 @@ export function unknownAssignments(
   );
 }
 
-/** Runs the systemd executable with a flag that only prints its settings. It does not contact the running manager. */
+/**
+ * Runs the systemd executable with a flag that only prints its settings. It does not contact the
+ * running manager.
+ */
 export async function readSettings(): Promise<Settings> {
   const flag = "--dump-configuration-items";
   const { stdout } = await promisify(execFile)("/lib/systemd/systemd", [flag]);

@@ -1,4 +1,6 @@
-/** Runs `systemd-analyze`. Starting it costs more than an apply, so runs are shared and remembered. */
+/**
+ * Runs `systemd-analyze`. Starting it costs more than an apply, so runs are shared and remembered.
+ */
 
 import { execFile } from "node:child_process";
 import { createHash } from "node:crypto";
@@ -63,7 +65,10 @@ const listCapabilities = batched<void, ReadonlySet<string>>(async () => {
   return capabilities;
 });
 
-/** The lowercase names and the numbers of the capabilities. @throws Error If the program cannot be run. */
+/**
+ * The lowercase names and the numbers of the capabilities.
+ * @throws Error If the program cannot be run.
+ */
 export function knownCapabilities(): Promise<ReadonlySet<string>> {
   return listCapabilities();
 }

@@ -1,4 +1,7 @@
-/** Has the running systemd load a unit under a temporary name, to find out whether it accepts the unit. */
+/**
+ * Has the running systemd load a unit under a temporary name, to find out whether it accepts the
+ * unit.
+ */
 
 import { randomUUID } from "node:crypto";
 import { basename } from "node:path";
@@ -24,7 +27,9 @@ const sampleInstances = ["sample", "1", "-sample"];
 /** Returns the texts of the files that are written together with the unit, by path. */
 export type ComingFiles = () => ReadonlyMap<string, string>;
 
-/** Returns systemd's refusal, or undefined if it loads the unit, either alone or with its drop-ins. */
+/**
+ * Returns systemd's refusal, or undefined if it loads the unit, either alone or with its drop-ins.
+ */
 export async function trialLoad(
   { name, path, text }: RenderedUnit,
   { files, validator }: Pick<SupervisorParts, "files" | "validator">,
@@ -34,7 +39,8 @@ export async function trialLoad(
   const baseIn = (read: (file: string) => string | undefined): string | undefined =>
     (isDropIn(name) ? read(unit) : undefined) ?? read(templateOf(unit));
   const base = isDropIn(path) ? baseIn((file) => files.readAny(file)) : "";
-  // Settings that are added to another file are tried together with it, unless it is missing or fails alone.
+  // Settings that are added to another file are tried together with it, unless it is missing or
+  // fails alone.
   if (base === undefined) return undefined;
   const refusal = await refusalOf(unit, isDropIn(path) ? `${base}\n\n${text}` : text, validator);
   if (refusal === undefined) return undefined;
@@ -50,7 +56,10 @@ export async function trialLoad(
   return (await refusalOf(unit, parts.join("\n\n"), validator)) && refusal;
 }
 
-/** The present and coming drop-ins of a unit and its template, in the order in which systemd reads them. */
+/**
+ * The present and coming drop-ins of a unit and its template, in the order in which systemd reads
+ * them.
+ */
 function dropInPaths(
   unit: string,
   files: UnitFiles,
@@ -88,7 +97,8 @@ async function refusalOf(
 function overrides(unit: string, text: string): string {
   // An empty `Where` is derived from the name.
   if (isMountPoint(unit)) return `[${typeOf(unit)}]\nWhere=\n`;
-  // Only one loaded unit can have a bus name, and the unit's present version has it. An invalid name stays, to be refused.
+  // Only one loaded unit can have a bus name, and the unit's present version has it. An invalid
+  // name stays, to be refused.
   const busName = lastAssignment(readAssignments(text), "Service", "BusName")?.value ?? "";
   if (!/^[\w%-]+(\.[\w%-]+)+$/.test(busName)) return "";
   return `[Service]\nBusName=dev.engenho.trial-${randomUUID()}\n`;

@@ -71,7 +71,10 @@ export class UnitChecker {
     return [...mistakes.map(({ field, problem }) => `${field} ${problem}`), ...warnings];
   }
 
-  /** Names the settings of a stored unit that have no effect, as after an upgrade of systemd. Does no I/O. */
+  /**
+   * Names the settings of a stored unit that have no effect, as after an upgrade of systemd. Does
+   * no I/O.
+   */
   ignoredSettings(unit: RenderedUnit): readonly string[] {
     const problem = "has no effect, because the installed systemd does not have this setting";
     return unknownAssignments(unit.assignments, this.#settings).map(
@@ -79,7 +82,10 @@ export class UnitChecker {
     );
   }
 
-  /** systemd would only log an unknown setting, and run the unit without it. A removed one is spelled correctly. */
+  /**
+   * systemd would only log an unknown setting, and run the unit without it. A removed one is
+   * spelled correctly.
+   */
   async #checkSpelling(unit: RenderedUnit): Promise<void> {
     const unknown = unit.isPlain ? [] : unknownAssignments(unit.assignments, this.#settings);
     if (unknown.length === 0) return;
@@ -107,7 +113,9 @@ export class UnitChecker {
     return [{ field: "metadata.name", problem }];
   }
 
-  /** A user's systemd lacks most of the system's targets, so the unit would run now and never again. */
+  /**
+   * A user's systemd lacks most of the system's targets, so the unit would run now and never again.
+   */
   #systemTargets({ wantedBy }: RenderedUnit): readonly Mistake[] {
     const { root, files } = this.#parts;
     const isOnlyOfSystem = (target: string): boolean =>
@@ -141,7 +149,10 @@ export class UnitChecker {
   }
 }
 
-/** A link counts as present, because from outside another root it cannot be followed. So does a path that cannot be searched. */
+/**
+ * A link counts as present, because from outside another root it cannot be followed. So does a path
+ * that cannot be searched.
+ */
 function isMissing(path: string): boolean {
   try {
     return lstatSync(path, { throwIfNoEntry: false }) === undefined;

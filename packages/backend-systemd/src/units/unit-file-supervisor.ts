@@ -1,4 +1,7 @@
-/** Runs resources that are units. Only an apply of a unit undoes what an administrator has done to it. */
+/**
+ * Runs resources that are units. Only an apply of a unit undoes what an administrator has done to
+ * it.
+ */
 
 import { BackendError, type LiveState, type ResourceRef, type StoredEntry } from "@engenho/sdk";
 import { endsWithin, inBatches, OperationQueue, retryUntilAborted } from "../operations.ts";

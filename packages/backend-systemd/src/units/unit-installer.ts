@@ -42,7 +42,10 @@ export class UnitInstaller {
     );
   }
 
-  /** @throws ForeignObjectError If the unit is new to the store, and exists on the machine without a file. */
+  /**
+   * @throws ForeignObjectError If the unit is new to the store, and exists on the machine without a
+   *   file.
+   */
   async checkUnused({ name }: RenderedUnit): Promise<void> {
     const use = this.#parts.adopt ? undefined : await findForeignUse(name, this.#parts);
     if (use === undefined) return;
@@ -54,7 +57,8 @@ export class UnitInstaller {
   /**
    * Writes, enables and starts the unit. Returns warnings.
    *
-   * @param restart Whether a running process has other settings. Default: true if the text differs from the present file's.
+   * @param restart Whether a running process has other settings. Default: true if the text differs
+   *   from the present file's.
    */
   async install(
     unit: RenderedUnit,
@@ -99,7 +103,10 @@ export class UnitInstaller {
     return warnings;
   }
 
-  /** Starts an enabled unit that is installed as it should be, unless it runs or has done its work. Returns warnings. */
+  /**
+   * Starts an enabled unit that is installed as it should be, unless it runs or has done its work.
+   * Returns warnings.
+   */
   async ensureStarted(unit: RenderedUnit): Promise<readonly string[]> {
     const { autoReload, manager, marks, starter } = this.#parts;
     if (!autoReload) return [];
@@ -110,7 +117,10 @@ export class UnitInstaller {
     return await starter.start(unit, false);
   }
 
-  /** Restarts the running or failed units that use the settings of this unit or template, as far as the store starts them. Returns warnings. */
+  /**
+   * Restarts the running or failed units that use the settings of this unit or template, as far as
+   * the store starts them. Returns warnings.
+   */
   async restartUsers(name: string): Promise<readonly string[]> {
     const { files, manager, starter, units } = this.#parts;
     const instances = isTemplate(name) ? await manager.instancesOf(name) : undefined;
@@ -138,14 +148,18 @@ export class UnitInstaller {
     ];
   }
 
-  /** Whether the unit is an ordinary one that the store starts, and of which systemd knows nothing. */
+  /**
+   * Whether the unit is an ordinary one that the store starts, and of which systemd knows nothing.
+   */
   async #isUnloadedAndEnabled({ name, path, starts }: RenderedUnit): Promise<boolean> {
     const { autoReload, manager } = this.#parts;
     if (!autoReload || starts !== name || path !== name || isTrigger(name)) return false;
     return (await manager.find(name)) === undefined;
   }
 
-  /** The common case. Nothing can be outdated or blocked, which saves most of the calls to systemd. */
+  /**
+   * The common case. Nothing can be outdated or blocked, which saves most of the calls to systemd.
+   */
   async #installUnloaded(unit: RenderedUnit, revision: string): Promise<readonly string[]> {
     const { files, links, marks, starter } = this.#parts;
     this.checkOwnership(unit);
@@ -185,7 +199,10 @@ export class UnitInstaller {
     return !isMountPoint(name) && (await this.#isRunning(name));
   }
 
-  /** Even an unchanged file needs a reload if it was written with `autoReload: false`. A unit that is not loaded needs none. */
+  /**
+   * Even an unchanged file needs a reload if it was written with `autoReload: false`. A unit that
+   * is not loaded needs none.
+   */
   async #needsReload({ name, path }: RenderedUnit, isStale: boolean): Promise<boolean> {
     if (isStale && (isDropIn(path) || isTemplate(name))) return true;
     if (isDropIn(name) || isTemplate(name)) return false;

@@ -1,6 +1,6 @@
 /**
- * The links that enable units. systemd could create and remove them, but that is slower, needs a reload, and follows `Also=`
- * to units that are not the store's.
+ * The links that enable units. systemd could create and remove them, but that is slower, needs a
+ * reload, and follows `Also=` to units that are not the store's.
  */
 
 import fs from "node:fs";
@@ -24,12 +24,16 @@ export class UnitLinks {
     return paths.filter((path) => ![name, templateOf(name)].includes(targetName(path) ?? ""));
   }
 
-  /** The path of a file or link of another unit that is in the place of one of this unit's links. */
+  /**
+   * The path of a file or link of another unit that is in the place of one of this unit's links.
+   */
   findForeign(unit: RenderedUnit): string | undefined {
     return this.missing(unit).find((path) => fs.lstatSync(path, { throwIfNoEntry: false }));
   }
 
-  /** The path of a link that makes another unit pull this one in, in any of systemd's directories. */
+  /**
+   * The path of a link that makes another unit pull this one in, in any of systemd's directories.
+   */
   findNamed(name: string): string | undefined {
     const directories = this.#parts.files.searchPath.filter((path) => fs.existsSync(path));
     return directories.flatMap((one) => this.#all(one)).find((path) => basename(path) === name);
@@ -49,7 +53,10 @@ export class UnitLinks {
     }
   }
 
-  /** Removes the links of an earlier version that the unit no longer has. Links from `systemctl add-wants` stay. */
+  /**
+   * Removes the links of an earlier version that the unit no longer has. Links from
+   * `systemctl add-wants` stay.
+   */
   removeOutdated(
     { name, links }: Pick<RenderedUnit, "name" | "links">,
     earlier: readonly string[],
@@ -69,7 +76,10 @@ export class UnitLinks {
     }
   }
 
-  /** An instance's links lead to its template, which may be outside the unit directory or come later. */
+  /**
+   * An instance's links lead to its template, which may be outside the unit directory or come
+   * later.
+   */
   #target({ name, path }: RenderedUnit, from: string): string {
     const { root, files } = this.#parts;
     const file = path === name ? name : templateOf(name);

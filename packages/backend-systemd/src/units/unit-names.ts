@@ -36,7 +36,8 @@ export const unitKinds: readonly KindDomain[] = unitKindNames.map((kind) => ({
 }));
 
 /**
- * The name of a resource on the machine: a unit name, or for a drop-in a path such as `web.service.d/limits.conf`.
+ * The name of a resource on the machine: a unit name, or for a drop-in a path such as
+ * `web.service.d/limits.conf`.
  *
  * @param prefix The store's prefix. A mount has none, because its name is its path.
  */
@@ -80,7 +81,10 @@ export function isTrigger(name: string): boolean {
   return /\.(timer|socket|path|automount)$/.test(name);
 }
 
-/** `one` for `web@one.service`, an empty string for the template `web@.service`, and otherwise undefined. */
+/**
+ * `one` for `web@one.service`, an empty string for the template `web@.service`, and otherwise
+ * undefined.
+ */
 export function instanceOf(unit: string): string | undefined {
   const at = unit.indexOf("@");
   return at === -1 ? undefined : unit.slice(at + 1, -extname(unit).length);

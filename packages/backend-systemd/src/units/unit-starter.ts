@@ -1,4 +1,7 @@
-/** Starts units, and remembers those that systemd refuses, so that they start when what they need is applied. */
+/**
+ * Starts units, and remembers those that systemd refuses, so that they start when what they need is
+ * applied.
+ */
 
 import { isRunning, type UnitState } from "../manager.ts";
 import { OperationQueue } from "../operations.ts";
@@ -38,7 +41,8 @@ export class UnitStarter {
   }
 
   /**
-   * Resolves when systemd has queued the job or refused it. Like the other methods that start units, it returns warnings.
+   * Resolves when systemd has queued the job or refused it. Like the other methods that start
+   * units, it returns warnings.
    *
    * @param isChanged Whether the unit is restarted if it is running.
    */
@@ -46,7 +50,9 @@ export class UnitStarter {
     return this.#queue.enqueue(unit.name, () => this.#start(unit, isChanged));
   }
 
-  /** Like `start`, for a unit that systemd has just reported as not loaded, and that is no trigger. */
+  /**
+   * Like `start`, for a unit that systemd has just reported as not loaded, and that is no trigger.
+   */
   startUnloaded(unit: RenderedUnit): Promise<readonly string[]> {
     return this.#queue.enqueue(unit.name, () => this.#start(unit, false, true));
   }
@@ -68,7 +74,10 @@ export class UnitStarter {
     return warnings;
   }
 
-  /** Starts a unit whose start was refused or interrupted, unless it has been started or disabled since then. */
+  /**
+   * Starts a unit whose start was refused or interrupted, unless it has been started or disabled
+   * since then.
+   */
   resume(name: string): Promise<readonly string[]> {
     return this.#queue.enqueue(name, async () => {
       const { units, marks } = this.#parts;
@@ -151,12 +160,14 @@ export class UnitStarter {
 
   async #attempt(name: string, isChanged: boolean): Promise<Attempt> {
     const { manager } = this.#parts;
-    // A unit that is not loaded is neither running nor failed, and reading its state would load it twice.
+    // A unit that is not loaded is neither running nor failed, and reading its state would load it
+    // twice.
     if (!isTrigger(name) && (await manager.find(name)) === undefined)
       return { reason: await manager.start(name, "Start") };
     let state = await manager.load(name);
     if (state.LoadState === "not-found" && isTrigger(name)) {
-      // systemd can overlook a new file, and what a trigger activates must be known before it is started.
+      // systemd can overlook a new file, and what a trigger activates must be known before it is
+      // started.
       await manager.reload();
       state = await manager.load(name);
     }

@@ -1,4 +1,7 @@
-/** A program that makes one call on each new connection, and prints the replies. Arguments: socket, count. */
+/**
+ * A program that makes one call on each new connection, and prints the replies. Arguments: socket,
+ * count.
+ */
 
 import { Bus } from "../../src/bus.ts";
 

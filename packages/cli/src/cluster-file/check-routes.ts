@@ -1,4 +1,7 @@
-/** Finds mistakes in a cluster file's routes: kinds that can never match, and kinds that must stay together but do not. */
+/**
+ * Finds mistakes in a cluster file's routes: kinds that can never match, and kinds that must stay
+ * together but do not.
+ */
 
 import { createKubeApi } from "@engenho/kube-face";
 import { BackendError, createInMemoryBackend, type StoreBackend } from "@engenho/sdk";
@@ -16,7 +19,10 @@ import type { ReadManifest } from "../files/read-files.ts";
 import { diagnosticLines } from "../stores/store-reader.ts";
 import type { FacePlan } from "./read-cluster-file.ts";
 
-/** Common add-on kinds in `*.k8s.io` groups. Routes name them without a group, often before their definitions are installed. */
+/**
+ * Common add-on kinds in `*.k8s.io` groups. Routes name them without a group, often before their
+ * definitions are installed.
+ */
 const addOnKinds = new Set([
   "BackendTLSPolicy",
   "Gateway",
@@ -36,7 +42,8 @@ const addOnKinds = new Set([
 /**
  * Returns one line for each mistake, with its place in the file and its fix.
  *
- * @param manifests Manifests that are about to be applied. Their kinds and definitions count as known.
+ * @param manifests Manifests that are about to be applied. Their kinds and definitions count as
+ *   known.
  */
 export async function checkRoutes(
   plan: FacePlan,
@@ -97,7 +104,10 @@ function problemOf(
   return corrected === spelling ? undefined : `never matches: write ${corrected}`;
 }
 
-/** Whether the user probably means `known`. kubectl accepts plurals, short names, any case, a version and a shortened group. */
+/**
+ * Whether the user probably means `known`. kubectl accepts plurals, short names, any case, a
+ * version and a shortened group.
+ */
 function isMeant(known: KindNames, kind: string, group: string): boolean {
   if (!known.names.includes(kind.toLowerCase())) return false;
   const wanted = group.toLowerCase().replace(/^v\d\w*(?:\.|$)/, "");
@@ -110,20 +120,28 @@ function splitKind(spelling: string): { readonly kind: string; readonly group: s
   return { kind, group: group.join(".") };
 }
 
-/** Without a definition the plural is a guess and the scope is unknown. Assuming a namespace reports nothing false. */
+/**
+ * Without a definition the plural is a guess and the scope is unknown. Assuming a namespace reports
+ * nothing false.
+ */
 function namesOf(kind: string, group: string): KindNames {
   const singular = kind.toLowerCase();
   return { kind, group, names: [`${singular}s`, singular], isNamespaced: true };
 }
 
-/** Uses an empty store, because a Kubernetes API on the real one would start its background cleanup. */
+/**
+ * Uses an empty store, because a Kubernetes API on the real one would start its background cleanup.
+ */
 async function builtInKinds(): Promise<readonly KindNames[]> {
   await using empty = await createInMemoryBackend();
   await using api = await createKubeApi(empty);
   return withSystemKinds(empty, await kubeKinds(api, { defaultNamespace }));
 }
 
-/** The kinds that the store's system serves, that its definitions declare, and of which it has resources. */
+/**
+ * The kinds that the store's system serves, that its definitions declare, and of which it has
+ * resources.
+ */
 async function kindsInStore(store: StoreBackend): Promise<readonly KindNames[]> {
   const served = await orNone(store.apiResources?.());
   const definitions = await orNone(

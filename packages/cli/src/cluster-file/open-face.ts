@@ -12,13 +12,17 @@ import { withOtherKinds } from "../stores/other-kinds.ts";
 import { at } from "../files/read-input.ts";
 import type { FacePlan, Placed } from "./read-cluster-file.ts";
 
-/** @throws BackendError with the line of the store at fault. Stores that were already opened are closed. */
+/**
+ * @throws BackendError with the line of the store at fault. Stores that were already opened are
+ *   closed.
+ */
 export async function openFace(
   { declaration, store }: FacePlan,
   mode: OpenMode,
   onProgress: OpenOptions["onProgress"],
 ): Promise<Face> {
-  // Routes to the same address share a handle. With two handles, each resource would be listed twice.
+  // Routes to the same address share a handle. With two handles, each resource would be listed
+  // twice.
   const parts = new Map<StoreLocation, StoreBackend>();
   const open = async ({ place, value }: Placed<StoreLocation>): Promise<StoreBackend> => {
     const part = parts.get(value) ?? (await at(place, () => openLocation(value, mode, onProgress)));
@@ -40,7 +44,8 @@ export async function openFace(
     const options = { name: declaration.name, routes, otherwise, misplaced, defaultNamespace };
     return await at(store.place, async () => {
       if (routes.length > 0) return new Face(declaration, await mix(options)).start();
-      // Other protocols have no use for more kinds, and must still refuse a store that lacks theirs.
+      // Other protocols have no use for more kinds, and must still refuse a store that lacks
+      // theirs.
       const others =
         declaration.kind.protocol === "kubernetes" ? store.value.otherKinds : undefined;
       return new Face(

@@ -253,7 +253,10 @@ function protocolsWith(key: string): readonly string[] {
   return isEtcdSetting(key) ? ["kubernetes", "etcd"] : ["kubernetes"];
 }
 
-/** Rejects items such as `jobs` or `team-*`. They would match nothing, and resources would silently go to another store. */
+/**
+ * Rejects items such as `jobs` or `team-*`. They would match nothing, and resources would silently
+ * go to another store.
+ */
 function words(list: Setting, pattern: RegExp, expected: string): readonly Placed<string>[] {
   return list.items().map((item) => {
     if (!pattern.test(item.text()))

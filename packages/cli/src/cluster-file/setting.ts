@@ -66,7 +66,9 @@ export class Setting {
     return choice;
   }
 
-  /** Returns the items of a list, which must not be empty. A single value counts as a list of one. */
+  /**
+   * Returns the items of a list, which must not be empty. A single value counts as a list of one.
+   */
   items(): readonly Setting[] {
     if (!Array.isArray(this.#node)) return [this];
     if (this.#node.length === 0) throw this.error("is empty");

@@ -14,7 +14,8 @@ export class StoreTable {
   readonly #uses: Use[] = [];
 
   /**
-   * Records an address. For a store that the face already uses, it returns the earlier location, so that the routes share a handle.
+   * Records an address. For a store that the face already uses, it returns the earlier location, so
+   * that the routes share a handle.
    *
    * @throws BackendError If another face uses the store, or this face uses it with other settings.
    */

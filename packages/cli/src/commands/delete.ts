@@ -49,7 +49,8 @@ export const remove: Command = {
       throw new UsageError(`name the ${nameless.kind.names[0]} to delete`);
     const total = targets.length + manifests.length;
     for (const manifest of manifests) {
-      // The version does not matter for a delete. The group does: two groups can have a kind of the same name.
+      // The version does not matter for a delete. The group does: two groups can have a kind of the
+      // same name.
       const group = groupOf(manifest.apiVersion);
       const kind = kinds.find((one) => one.kind === manifest.kind && one.group === group);
       if (kind === undefined)
@@ -90,7 +91,8 @@ async function deleteAll(targets: readonly Selected[], terminal: Terminal): Prom
   }
   for (const target of deleted) {
     await withProgress(terminal, `waiting for ${label(target)} to finish terminating`, async () => {
-      // An object without a deletionTimestamp is a new one that a controller created under the same name.
+      // An object without a deletionTimestamp is a new one that a controller created under the same
+      // name.
       while ((await metadataOf(target))?.deletionTimestamp) await sleep(pollIntervalMs);
     });
   }

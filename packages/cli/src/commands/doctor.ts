@@ -129,7 +129,8 @@ async function* examineStore(
   for (const problem of new Set([...problems, ...unitProblems]))
     yield ["problem", `${name}: ${problem}`];
 
-  // Finding the resources requires a snapshot, which a store with one of these problems cannot take.
+  // Finding the resources requires a snapshot, which a store with one of these problems cannot
+  // take.
   if (problems.length > 0 || store.live === undefined || snapshot === "none") return;
   try {
     const unready = await withProgress(terminal, `checking ${name}`, (report) =>

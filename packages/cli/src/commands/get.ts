@@ -64,7 +64,8 @@ async function documentOf(
     values.length === 1 && lists[0] === false ? only : listOf(values, lists),
   );
   const bytes = format === "yaml" ? writeYaml(value) : writeJson(value);
-  // Both writers put unsafe characters in double-quoted strings, where the escape means the same character.
+  // Both writers put unsafe characters in double-quoted strings, where the escape means the same
+  // character.
   return visibleLines(new TextDecoder().decode(bytes)).replace(/\n$/, "");
 }
 

@@ -23,7 +23,8 @@ export const runSuite: Command = {
     }
     const main = fileURLToPath(import.meta.resolve(suitePackage));
     const program = join(dirname(main), `cli/bin${extname(main)}`);
-    // The suite needs its own process, because it handles signals and uncaught errors and calls exit.
+    // The suite needs its own process, because it handles signals and uncaught errors and calls
+    // exit.
     const child = spawn(process.execPath, [...process.execArgv, program, ...values], {
       stdio: "inherit",
       env: environment,

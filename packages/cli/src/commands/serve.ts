@@ -51,7 +51,9 @@ import { visible } from "../terminal/visible.ts";
 
 type Server = KubeFace | EtcdFace;
 
-/** A store to serve. Its files have already been read, so a mistake in one of them opens no store. */
+/**
+ * A store to serve. Its files have already been read, so a mistake in one of them opens no store.
+ */
 interface Service {
   readonly name: string;
   readonly manifests: readonly ReadManifest[];
@@ -153,7 +155,10 @@ async function checkedFaceOptions(listener: Listener): Promise<KubeFaceOptions> 
   return faceOptionsOf(listener);
 }
 
-/** A store does not read manifest files in its directory, so kubectl would show nothing. An existing store still opens. */
+/**
+ * A store does not read manifest files in its directory, so kubectl would show nothing. An existing
+ * store still opens.
+ */
 async function checkForPlainManifests(address: string, terminal: Terminal): Promise<void> {
   const directory = address.startsWith("dir:") ? address.replace(/^dir:|\?.*/g, "") : address;
   const file = await findPlainManifest(directory);
@@ -237,7 +242,8 @@ async function announceAndWait(started: readonly Started[], terminal: Terminal):
   const interrupted = terminal.untilInterrupted();
   await using files = new KubeconfigFiles();
   for (const one of started) await announce(one, files, terminal);
-  // Only opening a failed store again repairs it, and a service manager does that after an exit with 1.
+  // Only opening a failed store again repairs it, and a service manager does that after an exit
+  // with 1.
   const failure = await Promise.race([interrupted, ...started.map(({ failed }) => failed)]);
   if (failure !== undefined) throw failure;
 }

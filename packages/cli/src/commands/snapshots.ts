@@ -86,7 +86,8 @@ export const copy: Command = {
 /**
  * Closes the store before returning, so that a store can be copied onto itself.
  *
- * @throws BackendError `not_found` for an empty store. A mistyped etcd prefix looks like one, and a copy of it would empty the target.
+ * @throws BackendError `not_found` for an empty store. A mistyped etcd prefix looks like one, and a
+ *   copy of it would empty the target.
  */
 async function readSnapshot(address: string, terminal: Terminal): Promise<Snapshot> {
   await using store = await openReader(terminal, address);

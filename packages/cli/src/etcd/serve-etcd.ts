@@ -12,7 +12,9 @@ type Listen = (
   hooks: Pick<EtcdFaceOptions, "log" | "onStoreFailure">,
 ) => Promise<EtcdFace>;
 
-/** Checks the settings, so that a mistake opens no store. Returns the function that starts the face. */
+/**
+ * Checks the settings, so that a mistake opens no store. Returns the function that starts the face.
+ */
 export async function prepareEtcdFace(settings: EtcdSettings): Promise<Listen> {
   const options = await etcdFaceOptionsOf(settings);
   limitYoungGeneration();

@@ -6,10 +6,12 @@ import type { Kind } from "../kinds/kind.ts";
 import type { ReadManifest } from "./read-files.ts";
 
 /**
- * Rejects a manifest that names another namespace, as kubectl does: `delete -f production.yaml -n staging` must not delete in
- * production. Cluster-scoped objects are exempt, because charts often give them a namespace that the server ignores.
+ * Rejects a manifest that names another namespace, as kubectl does:
+ * `delete -f production.yaml -n staging` must not delete in production. Cluster-scoped objects are
+ * exempt, because charts often give them a namespace that the server ignores.
  *
- * @param kinds The store's kinds. Without them only Kubernetes' built-in kinds are checked, which needs no open store.
+ * @param kinds The store's kinds. Without them only Kubernetes' built-in kinds are checked, which
+ *   needs no open store.
  */
 export function checkNamespace(
   manifests: readonly ReadManifest[],

@@ -7,7 +7,9 @@ import { isAliasOrMask, isDropInDirectory, isUnitFile } from "../units/unit-file
 
 const manifestExtension = /\.(?:ya?ml|json|nomad|nomad\.hcl)$/;
 
-/** A directory such as `multi-user.target.wants` only has links to unit files that are elsewhere. */
+/**
+ * A directory such as `multi-user.target.wants` only has links to unit files that are elsewhere.
+ */
 const linkDirectory = /\.[a-z]+\.(?:wants|requires|upholds)$/;
 
 /** Every directory store has this file. It is not a manifest. */
@@ -16,7 +18,9 @@ export const storeMarker = "_meta.json";
 export interface FindOptions {
   /** Whether to descend into subdirectories. Default: false. */
   readonly recursive?: boolean;
-  /** Called with each directory argument that has manifests in subdirectories that were not read. */
+  /**
+   * Called with each directory argument that has manifests in subdirectories that were not read.
+   */
   readonly onSkipped?: (directory: string) => void;
 }
 
@@ -46,8 +50,9 @@ export function findFiles(
 }
 
 /**
- * Yields the manifests and unit files of a directory in name order. Hidden entries, such as `.github`, are skipped. Drop-ins are
- * part of their units, so their directories are read at any depth.
+ * Yields the manifests and unit files of a directory in name order. Hidden entries, such as
+ * `.github`, are skipped. Drop-ins are part of their units, so their directories are read at any
+ * depth.
  */
 export function* walkManifestFiles(directory: string, depth: number): Generator<string> {
   const entries = readdirSync(directory, { withFileTypes: true })

@@ -1,4 +1,7 @@
-/** Recognises text that was pasted from a web page or a chat. A parser's own message for it is misleading. */
+/**
+ * Recognises text that was pasted from a web page or a chat. A parser's own message for it is
+ * misleading.
+ */
 
 const mistakes: readonly (readonly [pattern: RegExp, problem: string])[] = [
   [/^```/, "this is a Markdown code fence: remove it"],

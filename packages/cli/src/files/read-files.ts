@@ -30,7 +30,10 @@ export interface ReadManifest {
   readonly json?: string;
   readonly apiVersion: string;
   readonly kind: string;
-  /** Set for a unit file that was found in a directory. It counts only if the store runs units, and so does its error. */
+  /**
+   * Set for a unit file that was found in a directory. It counts only if the store runs units, and
+   * so does its error.
+   */
   readonly found?: { readonly error?: BackendError };
 }
 
@@ -143,7 +146,10 @@ function nomadJsonReference(text: string): ResourceRef | undefined {
   }
 }
 
-/** As in kubectl, the content decides and the extension does not: text that is not JSON is read as YAML. */
+/**
+ * As in kubectl, the content decides and the extension does not: text that is not JSON is read as
+ * YAML.
+ */
 function splitManifests(
   text: string,
   bytes: Uint8Array,
@@ -159,7 +165,8 @@ function splitManifests(
   try {
     return { format: "yaml", manifests: readManifests(bytes, "yaml") };
   } catch (yamlError) {
-    // Without a document separator the author meant JSON, so that parser's message is the useful one.
+    // Without a document separator the author meant JSON, so that parser's message is the useful
+    // one.
     throw /^---/m.test(text) ? yamlError : (jsonError ?? yamlError);
   }
 }

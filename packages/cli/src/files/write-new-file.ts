@@ -1,4 +1,6 @@
-/** Creates a file atomically: it appears complete or not at all, and never replaces another file. */
+/**
+ * Creates a file atomically: it appears complete or not at all, and never replaces another file.
+ */
 
 import { randomUUID } from "node:crypto";
 import { lstatSync } from "node:fs";
@@ -16,7 +18,8 @@ export function checkNewFile(path: string): void {
 }
 
 /**
- * Writes a temporary file in the same directory, syncs it and then gives it its name. Only the owner can read it.
+ * Writes a temporary file in the same directory, syncs it and then gives it its name. Only the
+ * owner can read it.
  *
  * @throws BackendError that names the path: `conflict`, `no_space`, `permission_denied` and so on.
  */
@@ -57,7 +60,8 @@ async function syncDirectory(directory: string): Promise<void> {
     await using handle = await open(directory, "r");
     await handle.sync();
   } catch (error) {
-    // Windows, some network filesystems and write-only directories do not allow this. The file itself is synced.
+    // Windows, some network filesystems and write-only directories do not allow this. The file
+    // itself is synced.
     const { code = "" } = error as NodeJS.ErrnoException;
     if (!["EACCES", "EINVAL", "EISDIR", "ENOTSUP", "EPERM"].includes(code))
       throw fileError(error, `sync the directory ${directory}`);

@@ -97,7 +97,10 @@ export function checkAllRun(notRunning: number): void {
   throw new BackendError("unavailable", `${counted(notRunning, "unit")} stored, but not running`);
 }
 
-/** A real cluster starts serving a kind shortly after its definition is written. Other stores serve it at once. */
+/**
+ * A real cluster starts serving a kind shortly after its definition is written. Other stores serve
+ * it at once.
+ */
 async function kindsIncluding(
   client: Client,
   applied: readonly ReadManifest[],
@@ -131,7 +134,8 @@ export function describeUnknownKind(
     (one) => one.names.includes(kind.toLowerCase()) || one.kind === kind,
   );
   const inGroup = similar.filter((one) => one.group === group);
-  // Knative's Service is not a misspelt core Service, so a custom group is compared only with itself.
+  // Knative's Service is not a misspelt core Service, so a custom group is compared only with
+  // itself.
   const moved = isCustomGroup(group)
     ? []
     : similar.filter((one) => !isCustomGroup(one.group) && one.group !== "nomad");

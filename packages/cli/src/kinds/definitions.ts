@@ -14,7 +14,10 @@ interface Definition {
   };
 }
 
-/** Returns the kind that a manifest defines, or undefined if it is not a complete CustomResourceDefinition. */
+/**
+ * Returns the kind that a manifest defines, or undefined if it is not a complete
+ * CustomResourceDefinition.
+ */
 export function definitionOf(json: string | undefined): KindNames | undefined {
   if (json?.includes('"CustomResourceDefinition"') !== true) return undefined;
   const manifest = JSON.parse(json) as Definition;
@@ -38,7 +41,9 @@ export function isCustomGroup(group: string): boolean {
   return group.includes(".") && !group.endsWith(".k8s.io");
 }
 
-/** The kind as a store's references and a mix's routes spell it: `Deployment`, `Widget.example.com`. */
+/**
+ * The kind as a store's references and a mix's routes spell it: `Deployment`, `Widget.example.com`.
+ */
 export function referenceKind({ group, kind }: Pick<Kind, "group" | "kind">): string {
   return isCustomGroup(group) ? `${kind}.${group}` : kind;
 }

@@ -1,4 +1,7 @@
-/** The operations that `apply`, `get`, `watch` and `delete` need, for Kubernetes, Nomad and systemd kinds alike. */
+/**
+ * The operations that `apply`, `get`, `watch` and `delete` need, for Kubernetes, Nomad and systemd
+ * kinds alike.
+ */
 
 import type { BackendError } from "@engenho/sdk";
 import type { ReadManifest } from "../files/read-files.ts";
@@ -27,7 +30,10 @@ export interface KindEvent {
 export interface Applied {
   readonly result: "created" | "configured" | "unchanged";
   readonly warnings: readonly string[];
-  /** Waits for the object to start, at most until this value of `performance.now()`. Only units have it. */
+  /**
+   * Waits for the object to start, at most until this value of `performance.now()`. Only units have
+   * it.
+   */
   outcome?(deadline: number): Promise<Outcome>;
 }
 
@@ -37,7 +43,10 @@ export interface Outcome {
   readonly failure?: string;
 }
 
-/** Where a kind's objects go in a command that has several. Lower ranks go first, and equal ones as they were given. */
+/**
+ * Where a kind's objects go in a command that has several. Lower ranks go first, and equal ones as
+ * they were given.
+ */
 export interface Ordering {
   applyRank(name: string): number;
   deleteRank(name: string): number;
@@ -68,7 +77,10 @@ export interface Kind {
   delete(query: Query): Promise<void>;
 }
 
-/** Whether this is a Namespace or a CustomResourceDefinition. Deleting one deletes the objects that it contains or defines. */
+/**
+ * Whether this is a Namespace or a CustomResourceDefinition. Deleting one deletes the objects that
+ * it contains or defines.
+ */
 export function isContainer({ kind }: { readonly kind: string }): boolean {
   return kind === "Namespace" || kind === "CustomResourceDefinition";
 }

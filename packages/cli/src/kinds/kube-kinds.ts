@@ -1,4 +1,7 @@
-/** Kubernetes kinds. They go through the store's Kubernetes API, so the command behaves like kubectl. */
+/**
+ * Kubernetes kinds. They go through the store's Kubernetes API, so the command behaves like
+ * kubectl.
+ */
 
 import { Readable } from "node:stream";
 import type { ReadableStream } from "node:stream/web";
@@ -40,7 +43,10 @@ const unreadableCode = "[unsupported_format] ";
 interface KindOptions {
   /** The namespace for queries and manifests that name none. */
   readonly defaultNamespace: string;
-  /** Whether a Pod in this namespace is deleted at once. Default: it gets its grace period, as with kubectl. */
+  /**
+   * Whether a Pod in this namespace is deleted at once. Default: it gets its grace period, as with
+   * kubectl.
+   */
   readonly skipsGracePeriod?: (namespace: string) => boolean;
 }
 
@@ -141,7 +147,10 @@ function isDamaged({ status, text }: KubeReply): boolean {
   );
 }
 
-/** Returns text that changes when a write changes the object. A running Pod also gets a new resourceVersion with each status. */
+/**
+ * Returns text that changes when a write changes the object. A running Pod also gets a new
+ * resourceVersion with each status.
+ */
 function versionOf({ text }: KubeReply): string {
   const { apiVersion, kind, metadata, spec } = JSON.parse(text) as {
     apiVersion: string;
@@ -169,7 +178,10 @@ function withoutNamespace(json: string): Uint8Array {
   return writeJson(manifest.set("metadata", metadata));
 }
 
-/** URLs resolve dots, even escaped ones: `configmaps/.` would mean all ConfigMaps, and `configmaps/..` their namespace. */
+/**
+ * URLs resolve dots, even escaped ones: `configmaps/.` would mean all ConfigMaps, and
+ * `configmaps/..` their namespace.
+ */
 function segment(name: string): string {
   if (!/^\.{0,2}$/.test(name)) return encodeURIComponent(name);
   throw new BackendError("invalid_reference", `"${name}" is not a valid name or namespace`);

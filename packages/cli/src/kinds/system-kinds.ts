@@ -1,4 +1,7 @@
-/** Nomad jobs and systemd units. The Kubernetes API does not serve them, so they go directly to the store. */
+/**
+ * Nomad jobs and systemd units. The Kubernetes API does not serve them, so they go directly to the
+ * store.
+ */
 
 import {
   BackendError,
@@ -15,7 +18,10 @@ import { unitOrdering } from "../units/unit-order.ts";
 import type { Applied, Kind, Query } from "./kind.ts";
 import { awaitingOutcome } from "../units/unit-outcome.ts";
 
-/** Adds these kinds to `others`. They come first if the store cannot hold the Kubernetes kind of that name: on Nomad, `jobs` means Nomad jobs. */
+/**
+ * Adds these kinds to `others`. They come first if the store cannot hold the Kubernetes kind of
+ * that name: on Nomad, `jobs` means Nomad jobs.
+ */
 export function withSystemKinds(store: StoreBackend, others: readonly Kind[]): readonly Kind[] {
   const own = [
     systemKind(store, "nomad", "Job"),
@@ -40,7 +46,10 @@ function lists({ capabilities: { kinds } }: StoreBackend, kind: string): boolean
   return kinds !== "any" && kinds.some((one) => one.kind === kind);
 }
 
-/** A store that runs Pods looks as if it ran units and jobs too, but keeps them with its other kinds. */
+/**
+ * A store that runs Pods looks as if it ran units and jobs too, but keeps them with its other
+ * kinds.
+ */
 function onlyStoredWarning(store: StoreBackend, kind: string): readonly string[] {
   if (lists(store, kind) || managedBy(store.capabilities, "Pod") !== "status") return [];
   return [

@@ -1,4 +1,6 @@
-/** Cancels the unfinished deletion of a Namespace or CustomResourceDefinition that a restore keeps. */
+/**
+ * Cancels the unfinished deletion of a Namespace or CustomResourceDefinition that a restore keeps.
+ */
 
 import {
   decodeEnvelope,
@@ -12,7 +14,8 @@ import {
 } from "@engenho/sdk";
 
 /**
- * A server resumes the deletion of a container that has a `deletionTimestamp`, and would delete the restored objects in it.
+ * A server resumes the deletion of a container that has a `deletionTimestamp`, and would delete the
+ * restored objects in it.
  *
  * @returns The entry without that mark, or undefined if it has none.
  */

@@ -18,7 +18,10 @@ import { readTarget, type TargetContent } from "./read-target.ts";
 
 export interface RestoreSource {
   readonly entries: readonly SnapshotEntry[];
-  /** Kinds that could not be read from the source. Their absence from `entries` is no reason to delete anything. */
+  /**
+   * Kinds that could not be read from the source. Their absence from `entries` is no reason to
+   * delete anything.
+   */
   readonly skippedKinds?: readonly string[];
 }
 
@@ -34,11 +37,12 @@ export interface RestorePlan {
 }
 
 /**
- * A Namespace or CustomResourceDefinition stays if it still holds objects. A cluster checks that itself, because it also knows
- * other people's objects. For every other store, and for objects in another part of a mix, it is checked here.
+ * A Namespace or CustomResourceDefinition stays if it still holds objects. A cluster checks that
+ * itself, because it also knows other people's objects. For every other store, and for objects in
+ * another part of a mix, it is checked here.
  *
- * @throws BackendError if the store does not accept the kind, name or namespace of an entry, or if resources of a skipped kind
- * might be lost.
+ * @throws BackendError if the store does not accept the kind, name or namespace of an entry, or if
+ *   resources of a skipped kind might be lost.
  */
 export async function planRestore(
   store: StoreBackend,
@@ -103,7 +107,10 @@ function withFullReferences(
   });
 }
 
-/** Returns a function that finds one of `refs` inside a Namespace, or of the kind that a definition declares. */
+/**
+ * Returns a function that finds one of `refs` inside a Namespace, or of the kind that a definition
+ * declares.
+ */
 function contentFinder(
   refs: readonly ResourceRef[],
 ): (container: SnapshotEntry) => ResourceRef | undefined {

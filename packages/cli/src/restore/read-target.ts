@@ -17,7 +17,8 @@ export interface TargetContent {
 }
 
 /**
- * A store with a corrupt entry or an unreadable kind cannot take a snapshot, but it can be restored. It is listed instead.
+ * A store with a corrupt entry or an unreadable kind cannot take a snapshot, but it can be
+ * restored. It is listed instead.
  *
  * @param fallbackKinds The kinds to list if the store cannot report its own.
  */

@@ -48,7 +48,9 @@ export async function runRestore(
   terminal.log(`${counted(store.resourceCount(), "resource")} in ${address}`);
 }
 
-/** A restore that is not atomic would be left half done, so the first Ctrl-C only prints a warning. */
+/**
+ * A restore that is not atomic would be left half done, so the first Ctrl-C only prints a warning.
+ */
 async function finishDespiteSignal(
   store: StoreBackend,
   address: string,

@@ -7,7 +7,10 @@ import { BackendError } from "@engenho/sdk";
 import { clientTlsOptions, warnOfIgnoredProxy, withoutUndefined } from "@engenho/sdk/internal";
 import { credentialsFor } from "./credentials.ts";
 
-/** A server that sends nothing for this long is treated as gone. Idle watches send bookmarks more often. */
+/**
+ * A server that sends nothing for this long is treated as gone. Idle watches send bookmarks more
+ * often.
+ */
 const idleTimeoutMs = 300_000;
 
 const credentialsHint = "set KUBECONFIG as engenho serve printed it, or add";
@@ -17,7 +20,8 @@ export function isServerUrl(address: string): boolean {
 }
 
 /**
- * Returns a function that sends requests to the server. The global `fetch` is not used because it cannot be given a certificate.
+ * Returns a function that sends requests to the server. The global `fetch` is not used because it
+ * cannot be given a certificate.
  *
  * @throws BackendError `invalid_reference` for a malformed URL.
  */
@@ -29,7 +33,8 @@ export async function connectToServer(
   if (url === null)
     throw new BackendError("invalid_reference", "invalid server URL: use http://127.0.0.1:8001");
   const { ca, token } = await credentialsFor(url, environment);
-  // Importing these loads all of Node's HTTP clients, which a command on a local store does not need.
+  // Importing these loads all of Node's HTTP clients, which a command on a local store does not
+  // need.
   const { request: send } =
     url.protocol === "https:" ? await import("node:https") : await import("node:http");
   const authorization = token === undefined ? {} : { authorization: `Bearer ${token}` };

@@ -1,9 +1,15 @@
-/** Tells the user of `serve` how to start kube-controller-manager, which turns Deployments and Jobs into Pods. */
+/**
+ * Tells the user of `serve` how to start kube-controller-manager, which turns Deployments and Jobs
+ * into Pods.
+ */
 
 import { workloadKinds } from "@engenho/kube-face";
 import { managedBy, type StoreBackend } from "@engenho/sdk";
 
-/** The default set includes controllers for Nodes. One of them force-deletes every terminating Pod that has no Node. */
+/**
+ * The default set includes controllers for Nodes. One of them force-deletes every terminating Pod
+ * that has no Node.
+ */
 const controllers = [
   "cronjob",
   "deployment",
@@ -27,7 +33,9 @@ export function controllerHint(kind: string, connection: string): string {
   return `A ${kind} starts no Pods until kube-controller-manager is connected. In another terminal:\n\n${command.join(" ")}\n`;
 }
 
-/** Returns a kind that needs a controller, if the store runs Pods and has an object of that kind. */
+/**
+ * Returns a kind that needs a controller, if the store runs Pods and has an object of that kind.
+ */
 export async function storedWorkloadKind(store: StoreBackend): Promise<string | undefined> {
   const { capabilities } = store;
   const pods =

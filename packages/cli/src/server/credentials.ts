@@ -29,8 +29,8 @@ const parameters = ["ca", "token-file"];
 const clusterName = "engenho";
 
 /**
- * Reads the files that the URL's parameters name. What they leave out comes from the kubeconfig of `engenho serve`, if
- * KUBECONFIG names one for the same server.
+ * Reads the files that the URL's parameters name. What they leave out comes from the kubeconfig of
+ * `engenho serve`, if KUBECONFIG names one for the same server.
  */
 export async function credentialsFor(
   url: URL,
@@ -79,7 +79,10 @@ export async function readToken(file: string): Promise<string> {
   throw new BackendError("invalid_manifest", `token-file: ${file} ${problem}`);
 }
 
-/** A token is used only for the exact server that its kubeconfig names, and those of real clusters are never used. */
+/**
+ * A token is used only for the exact server that its kubeconfig names, and those of real clusters
+ * are never used.
+ */
 async function fromKubeconfigs(origin: string, paths: string): Promise<Credentials> {
   for (const path of paths.split(delimiter).filter((one) => one !== "")) {
     try {
@@ -94,7 +97,8 @@ async function fromKubeconfigs(origin: string, paths: string): Promise<Credentia
         token: users.find(({ name }) => name === context?.user)?.user?.token,
       };
     } catch {
-      // KUBECONFIG belongs to kubectl. A missing or unrelated file is not an error for this command.
+      // KUBECONFIG belongs to kubectl. A missing or unrelated file is not an error for this
+      // command.
     }
   }
   return {};

@@ -39,7 +39,10 @@ export function isPort(text: string): boolean {
   return /^\d+$/.test(text) && Number(text) <= 65_535;
 }
 
-/** Reads and checks the files that the settings name. `secure` generates the certificate and token if no files are named. */
+/**
+ * Reads and checks the files that the settings name. `secure` generates the certificate and token
+ * if no files are named.
+ */
 export async function faceOptionsOf(listener: Listener): Promise<KubeFaceOptions> {
   const { port = `${defaultPort}`, host, secure = false } = listener;
   const { "tls-cert": certFile, "tls-key": keyFile, "token-file": tokenFile } = listener;
@@ -73,7 +76,9 @@ export async function faceOptionsOf(listener: Listener): Promise<KubeFaceOptions
   };
 }
 
-/** Accepts Go's notation, such as `1h30m`, because people copy the value from kube-apiserver's flag. */
+/**
+ * Accepts Go's notation, such as `1h30m`, because people copy the value from kube-apiserver's flag.
+ */
 function eventTtlOf(text: string | undefined): number | undefined {
   if (text === undefined) return undefined;
   const terms = text.match(/[\d.]+[a-z]+/g) ?? [];

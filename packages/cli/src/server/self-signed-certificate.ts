@@ -1,4 +1,7 @@
-/** Generates the certificate for `serve --secure`. Node can sign and parse X.509 (RFC 5280), but cannot encode it. */
+/**
+ * Generates the certificate for `serve --secure`. Node can sign and parse X.509 (RFC 5280), but
+ * cannot encode it.
+ */
 
 import { generateKeyPairSync, randomBytes, sign, X509Certificate } from "node:crypto";
 import { isIPv4, isIPv6 } from "node:net";
@@ -33,7 +36,10 @@ const dayMs = 86_400_000;
 /** macOS rejects server certificates that are valid for more than 825 days. */
 const validDays = 800;
 
-/** Returns a new key and a certificate that is valid for these host names and IP addresses, both in PEM. */
+/**
+ * Returns a new key and a certificate that is valid for these host names and IP addresses, both in
+ * PEM.
+ */
 export function selfSignedCertificate(hosts: readonly string[]): {
   readonly cert: string;
   readonly key: string;
@@ -104,7 +110,8 @@ function alternativeName(host: string): Buffer {
 }
 
 function ipv6Bytes(address: string): Buffer {
-  // The URL parser rewrites an embedded IPv4 address as hexadecimal groups. It does not accept a zone such as %eth0.
+  // The URL parser rewrites an embedded IPv4 address as hexadecimal groups. It does not accept a
+  // zone such as %eth0.
   const normalized = new URL(`http://[${address.replace(/%.*/, "")}]`).hostname.slice(1, -1);
   const [head = "", tail = ""] = normalized.split("::").map((half) =>
     half

@@ -33,7 +33,10 @@ const generatedFields = new Set([
 
 const maxFieldsShown = 8;
 
-/** Returns the differences in snapshot order. Generated fields, formatting and the etcd face's records count only with `exact`. */
+/**
+ * Returns the differences in snapshot order. Generated fields, formatting and the etcd face's
+ * records count only with `exact`.
+ */
 export function differences(
   from: readonly SnapshotEntry[],
   to: readonly SnapshotEntry[],

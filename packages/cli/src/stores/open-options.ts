@@ -10,9 +10,15 @@ import type { PluginSources } from "./plugins.ts";
 
 /** How a store is opened. */
 export interface OpenOptions extends PluginSources {
-  /** Whether a store that does not exist is created, and a cluster file's `misplaced: move` is carried out. Default: true. */
+  /**
+   * Whether a store that does not exist is created, and a cluster file's `misplaced: move` is
+   * carried out. Default: true.
+   */
   readonly create?: boolean;
-  /** If true, opening creates, repairs and starts nothing, and the store may refuse writes. Default: false. */
+  /**
+   * If true, opening creates, repairs and starts nothing, and the store may refuse writes. Default:
+   * false.
+   */
   readonly readOnly?: boolean;
   /** Receives progress, such as `1000 of 5000 files`. */
   readonly onProgress?: (detail: string) => void;
@@ -22,9 +28,9 @@ export interface OpenOptions extends PluginSources {
 export const defaultNamespace = "default";
 
 /**
- * `create` is for commands that add resources. With `existing`, a mistyped path is an error and does not become a new store.
- * `read` is the same for commands that never write, so that opening repairs and starts nothing. `preview` is like `read`, but
- * treats a missing store as empty.
+ * `create` is for commands that add resources. With `existing`, a mistyped path is an error and
+ * does not become a new store. `read` is the same for commands that never write, so that opening
+ * repairs and starts nothing. `preview` is like `read`, but treats a missing store as empty.
  */
 export type OpenMode = "create" | "existing" | "read" | "preview";
 

@@ -17,7 +17,10 @@ export async function openReader(terminal: Terminal, address: string): Promise<S
   });
 }
 
-/** A store is usually locked because `engenho serve` has it open. Other errors are returned unchanged. */
+/**
+ * A store is usually locked because `engenho serve` has it open. Other errors are returned
+ * unchanged.
+ */
 export function withLockAdvice(error: unknown, advice: string): unknown {
   if (!BackendError.is(error, "locked")) return error;
   const reason = `${error.reason}; if it is being served, ${advice}`;

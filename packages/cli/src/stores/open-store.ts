@@ -18,11 +18,11 @@ import { unitLines } from "../units/unit-diagnostics.ts";
 import { visible } from "../terminal/visible.ts";
 
 /**
- * Opens the store at an address: a path, `memory:`, `etcd://host:2379/prefix`, `kube:context`, `nomad://host:4646`, `systemd:`,
- * `cluster.yaml#face`, or an address of a plugin.
+ * Opens the store at an address: a path, `memory:`, `etcd://host:2379/prefix`, `kube:context`,
+ * `nomad://host:4646`, `systemd:`, `cluster.yaml#face`, or an address of a plugin.
  *
- * @throws BackendError `invalid_reference` for a malformed address, `unsupported` for a backend that is not installed,
- * and the backend's own errors.
+ * @throws BackendError `invalid_reference` for a malformed address, `unsupported` for a backend
+ *   that is not installed, and the backend's own errors.
  * @example
  * await using store = await openStore("./data");
  */
@@ -60,7 +60,10 @@ export async function openFor(
   );
 }
 
-/** Warns of the units that were changed outside the store. What a command reads from the store does not show those changes. */
+/**
+ * Warns of the units that were changed outside the store. What a command reads from the store does
+ * not show those changes.
+ */
 export function warnOfDrift(terminal: Terminal, store: Pick<StoreBackend, "diagnostics">): void {
   for (const line of unitLines(store.diagnostics(), "drift"))
     terminal.log(visible(`warning: ${line}`));

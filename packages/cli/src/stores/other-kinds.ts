@@ -1,4 +1,7 @@
-/** Opens an address as a whole store. A store that holds only some kinds may name a second one for the others. */
+/**
+ * Opens an address as a whole store. A store that holds only some kinds may name a second one for
+ * the others.
+ */
 
 import { mix } from "@engenho/faces";
 import { BackendError, type StoreBackend, type StoreLocation } from "@engenho/sdk";
@@ -13,8 +16,9 @@ export async function otherKindsOf(
 }
 
 /**
- * Returns a mix of both stores, so that no command, and above all no snapshot, misses the second one. If that does not exist
- * and the mode does not create it, the first is returned alone. After a failure, both are closed.
+ * Returns a mix of both stores, so that no command, and above all no snapshot, misses the second
+ * one. If that does not exist and the mode does not create it, the first is returned alone. After a
+ * failure, both are closed.
  */
 export async function withOtherKinds(
   store: StoreBackend,

@@ -16,7 +16,10 @@ export function containsStore(directory: string): boolean {
   return isFile(join(directory, storeMarker));
 }
 
-/** Returns the first file in the directory that contains a manifest. Below the top level of a store, nothing is searched. */
+/**
+ * Returns the first file in the directory that contains a manifest. Below the top level of a store,
+ * nothing is searched.
+ */
 export async function findPlainManifest(directory: string): Promise<string | undefined> {
   if (!isDirectory(directory)) return undefined;
   try {

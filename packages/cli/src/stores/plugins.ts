@@ -8,7 +8,10 @@ import type { Option } from "../command.ts";
 export interface PluginSources {
   /** Modules for schemes, each `scheme=module`, as for `--backend`. Default: none. */
   readonly backends?: readonly string[] | undefined;
-  /** Supplies `ENGENHO_BACKENDS` and the variables that backends read, such as `NOMAD_TOKEN`. Default: `process.env`. */
+  /**
+   * Supplies `ENGENHO_BACKENDS` and the variables that backends read, such as `NOMAD_TOKEN`.
+   * Default: `process.env`.
+   */
   readonly environment?: NodeJS.ProcessEnv;
 }
 

@@ -1,4 +1,7 @@
-/** The part of a store that `snapshot`, `copy`, `diff` and `doctor` read. A served store offers it too. */
+/**
+ * The part of a store that `snapshot`, `copy`, `diff` and `doctor` read. A served store offers it
+ * too.
+ */
 
 import {
   BackendError,
@@ -15,7 +18,10 @@ export interface StoreReader
   live?(ref: ResourceRef): Promise<Readiness>;
 }
 
-/** Returns undefined if the store reports no live state, or the resource was deleted in the meantime. */
+/**
+ * Returns undefined if the store reports no live state, or the resource was deleted in the
+ * meantime.
+ */
 export async function readinessOf(
   store: StoreReader,
   ref: ResourceRef,
@@ -26,7 +32,9 @@ export async function readinessOf(
   });
 }
 
-/** Reads one of the optional lists of messages or kinds that a backend may add to its diagnostics. */
+/**
+ * Reads one of the optional lists of messages or kinds that a backend may add to its diagnostics.
+ */
 export function diagnosticLines(
   diagnostics: Diagnostics,
   field: "routeProblems" | "skippedKinds" | "unreadable" | "warnings",

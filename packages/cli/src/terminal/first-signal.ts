@@ -4,10 +4,16 @@ import type { EventEmitter } from "node:events";
 
 const signals = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
 
-/** Under `npm run` and `npx`, one Ctrl-C arrives twice: from the terminal and forwarded by npm. Signals this close count as one. */
+/**
+ * Under `npm run` and `npx`, one Ctrl-C arrives twice: from the terminal and forwarded by npm.
+ * Signals this close count as one.
+ */
 const repeatMs = 1_000;
 
-/** Calls `end` on the first signal. A later signal gets the default behaviour, which terminates the process at once. */
+/**
+ * Calls `end` on the first signal. A later signal gets the default behaviour, which terminates the
+ * process at once.
+ */
 export function onFirstSignal(process: EventEmitter, end: () => void): void {
   const stopListening = (): void => {
     for (const signal of signals) process.off(signal, onSignal);

@@ -5,7 +5,10 @@ import type { Terminal } from "../command.ts";
 
 const addresses = new Set<string>();
 
-/** From now on, {@link withoutSecrets} masks the secrets of this address, wherever a message quotes them. */
+/**
+ * From now on, {@link withoutSecrets} masks the secrets of this address, wherever a message quotes
+ * them.
+ */
 export function protectAddress(address: string): void {
   if (redactAddress(address) !== address) addresses.add(address);
 }

@@ -1,4 +1,7 @@
-/** A directory of manifests may also hold unit files that are not meant for the store, such as the application's own. */
+/**
+ * A directory of manifests may also hold unit files that are not meant for the store, such as the
+ * application's own.
+ */
 
 import { BackendError } from "@engenho/sdk";
 import { unitGroup } from "@engenho/sdk/internal";

@@ -5,7 +5,8 @@ import type { Diagnostics } from "@engenho/sdk";
 /**
  * Returns a line such as `web.service: it is disabled` for each unit in a report.
  *
- * @param field `drift` has the units that were changed outside the store, and `notRun` those that cannot be started.
+ * @param field `drift` has the units that were changed outside the store, and `notRun` those that
+ *   cannot be started.
  */
 export function unitLines(diagnostics: Diagnostics, field: "drift" | "notRun"): readonly string[] {
   const { parts, [field]: report } = diagnostics;

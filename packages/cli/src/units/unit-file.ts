@@ -30,7 +30,10 @@ export function isAliasOrMask(path: string): boolean {
   }
 }
 
-/** Whether the text has the title of a section. In a manifest, only an indented line can look like one. */
+/**
+ * Whether the text has the title of a section. In a manifest, only an indented line can look like
+ * one.
+ */
 export function looksLikeUnitFile(text: string): boolean {
   const lines = text.split("\n").filter((line) => !/^\s*([#;]|$)/.test(line));
   const isTitle = (line: string): boolean => /^\[[A-Z][\w-]*\]$/.test(line.trimEnd());
@@ -38,7 +41,8 @@ export function looksLikeUnitFile(text: string): boolean {
 }
 
 /**
- * Returns a manifest in YAML, or undefined unless both the path and the text are those of a unit. A unit's name is its file's.
+ * Returns a manifest in YAML, or undefined unless both the path and the text are those of a unit. A
+ * unit's name is its file's.
  *
  * @throws BackendError `invalid_manifest` for a drop-in whose name would give it to another unit.
  */

@@ -1,4 +1,7 @@
-/** Finds out whether an applied unit runs. That is known only after the other manifests, because it may need one of them. */
+/**
+ * Finds out whether an applied unit runs. That is known only after the other manifests, because it
+ * may need one of them.
+ */
 
 import { setTimeout as sleep } from "node:timers/promises";
 import type { LiveState, ResourceRef, StoreBackend } from "@engenho/sdk";
@@ -6,10 +9,16 @@ import { diagnosticLines } from "../stores/store-reader.ts";
 import { unitLines } from "./unit-diagnostics.ts";
 import type { Applied, Outcome } from "../kinds/kind.ts";
 
-/** systemd calls a simple service active before it has run the program. One that cannot be run fails within this time. */
+/**
+ * systemd calls a simple service active before it has run the program. One that cannot be run fails
+ * within this time.
+ */
 const graceMs = 200;
 
-/** Call this right after the apply. The warnings that a later manifest may settle are held back for the outcome. */
+/**
+ * Call this right after the apply. The warnings that a later manifest may settle are held back for
+ * the outcome.
+ */
 export function awaitingOutcome(
   store: StoreBackend,
   ref: ResourceRef,
@@ -32,7 +41,9 @@ export function awaitingOutcome(
   };
 }
 
-/** Whether the store's diagnostics have this warning. A mix puts the name of its part before each. */
+/**
+ * Whether the store's diagnostics have this warning. A mix puts the name of its part before each.
+ */
 function isStanding(store: StoreBackend, warning: string): boolean {
   const diagnostics = store.diagnostics();
   const lines = [...diagnosticLines(diagnostics, "warnings"), ...unitLines(diagnostics, "notRun")];

@@ -1,4 +1,6 @@
-/** A real kube-apiserver with its real controllers. Plain kubectl plays the cluster's other users. */
+/**
+ * A real kube-apiserver with its real controllers. Plain kubectl plays the cluster's other users.
+ */
 
 import { execFile } from "node:child_process";
 import { readFile, writeFile } from "node:fs/promises";
@@ -62,7 +64,10 @@ export async function startCluster() {
     return json !== "" && JSON.parse(json).metadata.deletionTimestamp === undefined;
   };
 
-  /** The cluster's kubeconfig with a context `dev` for the user `guest`, and `ops` for the administrator in `ops`. */
+  /**
+   * The cluster's kubeconfig with a context `dev` for the user `guest`, and `ops` for the
+   * administrator in `ops`.
+   */
   const environment = { KUBECONFIG: `${plane.kubeconfig}-contexts` };
   const address = (store: string, context = ""): string =>
     `kube:${context}?store=${store}&timeout=60s`;
@@ -93,7 +98,10 @@ export async function startCluster() {
     };
   }
 
-  /** Resolves once the garbage collector has deleted an object that was orphaned after everything written so far. */
+  /**
+   * Resolves once the garbage collector has deleted an object that was orphaned after everything
+   * written so far.
+   */
   async function collectGarbage(): Promise<void> {
     const owner =
       "{ apiVersion: v1, kind: Secret, name: none, uid: 00000000-0000-4000-8000-000000000000 }";

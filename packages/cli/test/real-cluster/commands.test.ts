@@ -189,7 +189,8 @@ describe.skipIf(started === undefined)("on a real cluster", { timeout: 600_000 }
   });
 
   test("objects that an earlier release wrote are read, changed and deleted", async () => {
-    // The apply requests of fea0000's command. It applied the Deployment again after another user had scaled it.
+    // The apply requests of fea0000's command. It applied the Deployment again after another user
+    // had scaled it.
     const recorded = join(import.meta.dirname, "earlier-cluster-objects.json");
     await others("create namespace earlier");
     await others(`apply --server-side --field-manager=engenho -f ${recorded}`);

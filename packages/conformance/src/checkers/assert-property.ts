@@ -10,7 +10,10 @@ export interface PropertySettings {
   readonly timeLimitMs?: number;
 }
 
-/** The number of smaller values tried after a failure. It is a count, so that a seed always gives the same result. */
+/**
+ * The number of smaller values tried after a failure. It is a count, so that a seed always gives
+ * the same result.
+ */
 const shrinkingRuns = 150;
 
 /** Shrinking also stops after this time, so that a slow system reports its failure promptly. */

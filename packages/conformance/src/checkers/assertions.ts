@@ -1,4 +1,6 @@
-/** Assertions for checks. Each failure is one line that says what was expected and what happened. */
+/**
+ * Assertions for checks. Each failure is one line that says what was expected and what happened.
+ */
 
 import { AssertionError } from "node:assert";
 import { inspect } from "node:util";
@@ -42,7 +44,8 @@ export function assertEqual(actual: unknown, expected: unknown, what: string): v
 }
 
 /**
- * Describes the first difference between two long lists or strings; undefined for values short enough to show whole.
+ * Describes the first difference between two long lists or strings; undefined for values short
+ * enough to show whole.
  */
 function firstDifference(actual: unknown, expected: unknown): string | undefined {
   if (Array.isArray(actual) && Array.isArray(expected) && expected.length + actual.length > 4) {
@@ -125,7 +128,10 @@ export interface ExpectedError {
   readonly mentions?: string;
 }
 
-/** Fails unless the promise rejects with a BackendError of this code (or one of these), and returns it. */
+/**
+ * Fails unless the promise rejects with a BackendError of this code (or one of these), and returns
+ * it.
+ */
 export async function assertRejects(
   promise: Promise<unknown>,
   code: ErrorCode | readonly ErrorCode[],

@@ -6,7 +6,10 @@ import { rejection } from "./assertions.ts";
 import { formatDuration } from "../runner/timing/deadline.ts";
 import { hitLimit, resultTimeoutMs } from "../runner/timing/result-timeout.ts";
 
-/** Runs an assertion once if reads are linearizable. Otherwise repeats it until it passes or the time limit expires. */
+/**
+ * Runs an assertion once if reads are linearizable. Otherwise repeats it until it passes or the
+ * time limit expires.
+ */
 export async function eventually(
   { capabilities }: StoreBackend,
   assertion: () => Promise<void>,
@@ -18,7 +21,8 @@ export async function eventually(
     const failure = await rejection(assertion());
     if (failure === undefined) return;
     if (isLive || !(failure.value instanceof AssertionError)) throw failure.value;
-    // Require a minimum number of attempts, because another check may block the event loop for the whole limit.
+    // Require a minimum number of attempts, because another check may block the event loop for the
+    // whole limit.
     if (performance.now() >= end && attempts >= 50)
       hitLimit(`${failure.value.message}, still after ${formatDuration(limitMs)}`, limitMs);
     await new Promise((resolve) => setTimeout(resolve, 10));

@@ -1,4 +1,7 @@
-/** Calls a backend on behalf of concurrent clients, and records each call, its timing and its result. */
+/**
+ * Calls a backend on behalf of concurrent clients, and records each call, its timing and its
+ * result.
+ */
 
 import {
   type ApplyResult,
@@ -34,13 +37,14 @@ export interface RecordedWrite {
 /** Options of a {@link HistoryRecorder}. */
 export interface RecordingOptions {
   /**
-   * How to handle unexpected errors such as `unavailable`. `fails` (the default) rejects the recorder's call. `told`
-   * records the outcome that the `BackendError` reports and omits failed reads; use it when injecting faults.
+   * How to handle unexpected errors such as `unavailable`. `fails` (the default) rejects the
+   * recorder's call. `told` records the outcome that the `BackendError` reports and omits failed
+   * reads; use it when injecting faults.
    */
   readonly trouble?: "fails" | "told";
   /**
-   * Writes and reads the manifests. Default: the subject's `manifest` inside a requirement, otherwise the suite's
-   * own.
+   * Writes and reads the manifests. Default: the subject's `manifest` inside a requirement,
+   * otherwise the suite's own.
    */
   readonly manifest?: SubjectManifest;
 }
@@ -49,8 +53,8 @@ export interface RecordingOptions {
 type Shown = Pick<Resource, "ref" | "body" | "format"> & Partial<Resource>;
 
 /**
- * Records a history for {@link checkLinearizability} and {@link checkWatches}. Time is a counter that advances with
- * each call and each return.
+ * Records a history for {@link checkLinearizability} and {@link checkWatches}. Time is a counter
+ * that advances with each call and each return.
  *
  * @example
  * const recorder = new HistoryRecorder({ trouble: "told" });
@@ -95,8 +99,8 @@ export class HistoryRecorder {
   }
 
   /**
-   * The history under the rule of CONC-005: a write with an unknown outcome can take effect only until a later write
-   * to its resource is acknowledged.
+   * The history under the rule of CONC-005: a write with an unknown outcome can take effect only
+   * until a later write to its resource is acknowledged.
    */
   get settledHistory(): readonly Operation[] {
     return this.#operations.map((each) => {
@@ -247,7 +251,10 @@ function applied({ operation, revision }: ApplyResult): OperationResult {
   return { type: operation, revision };
 }
 
-/** Converts the errors that concurrent callers must expect into results. Other errors fail the check. */
+/**
+ * Converts the errors that concurrent callers must expect into results. Other errors fail the
+ * check.
+ */
 async function settled(
   write: Promise<OperationResult>,
   { isConditional, recordsErrors }: { isConditional: boolean; recordsErrors: boolean },

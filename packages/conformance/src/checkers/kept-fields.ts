@@ -14,7 +14,10 @@ import { fixturesOf } from "../fixtures/fixtures.ts";
 import { keepsBytes } from "../fixtures/kind-capabilities.ts";
 import type { Sample } from "../runner/subject/subject.ts";
 
-/** Fails unless the bytes are those applied or, with `semantic` fidelity, every applied field has its value. */
+/**
+ * Fails unless the bytes are those applied or, with `semantic` fidelity, every applied field has
+ * its value.
+ */
 export function assertKept(
   capabilities: Capabilities,
   applied: Pick<Sample, "format" | "body">,
@@ -33,7 +36,10 @@ export function assertKept(
     fail(`${what}: the applied field ${lost} is missing or has a different value`);
 }
 
-/** Like `assertKept`, and also compares the value of a suite manifest, which works in formats that cannot be parsed. */
+/**
+ * Like `assertKept`, and also compares the value of a suite manifest, which works in formats that
+ * cannot be parsed.
+ */
 export function assertManifestKept(
   backend: StoreBackend,
   applied: Pick<Sample, "format" | "body">,
@@ -45,7 +51,10 @@ export function assertManifestKept(
   assertEqual(fixtures.valueOf(read), fixtures.valueOf(applied), `${what}: value`);
 }
 
-/** The path of the first part of `applied` that `live` lacks. Additional fields in `live` are ignored. */
+/**
+ * The path of the first part of `applied` that `live` lacks. Additional fields in `live` are
+ * ignored.
+ */
 function lostField(applied: ManifestValue, live: ManifestValue, path: string): string | undefined {
   if (applied instanceof Map) {
     if (!(live instanceof Map)) return path;

@@ -76,7 +76,10 @@ export interface Interrupted<T> {
   readonly isBeyondEnd: boolean;
 }
 
-/** The stages of a call, for a subject's `disconnect`: some turns of the event loop, then milliseconds. */
+/**
+ * The stages of a call, for a subject's `disconnect`: some turns of the event loop, then
+ * milliseconds.
+ */
 const turnStages = 6;
 
 /** The number of stages that {@link interrupt} knows. */

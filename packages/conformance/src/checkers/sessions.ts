@@ -1,10 +1,12 @@
-/** Session guarantees for stores without linearizable reads: read-your-writes and monotonic reads. */
+/**
+ * Session guarantees for stores without linearizable reads: read-your-writes and monotonic reads.
+ */
 
 import { byCall, type Operation } from "./linearizability/operation.ts";
 
 /**
- * Relaxes a history for `read-your-writes`: each read may show any state since its client's last acknowledged write
- * to that resource. Writes are unchanged.
+ * Relaxes a history for `read-your-writes`: each read may show any state since its client's last
+ * acknowledged write to that resource. Writes are unchanged.
  */
 export function relaxReads(history: readonly Operation[]): readonly Operation[] {
   return history.map((read) => {
@@ -22,8 +24,9 @@ export function relaxReads(history: readonly Operation[]): readonly Operation[] 
 }
 
 /**
- * Finds a violation of monotonic reads, and returns the newer result followed by the older one. A revision is older
- * if the client saw it replaced, or if its write ended before the other write began.
+ * Finds a violation of monotonic reads, and returns the newer result followed by the older one. A
+ * revision is older if the client saw it replaced, or if its write ended before the other write
+ * began.
  */
 export function findStaleRead(history: readonly Operation[]): readonly Operation[] | undefined {
   const writes = new Map<string, Operation>();

@@ -13,8 +13,9 @@ import { eventually } from "./eventually.ts";
 import type { OutsideWriter } from "../runner/subject/subject.ts";
 
 /**
- * Writes envelopes through `other`, in a format that it accepts. If its reads can lag, it first waits until it shows
- * the same resource as `first`, because it validates writes against its own view.
+ * Writes envelopes through `other`, in a format that it accepts. If its reads can lag, it first
+ * waits until it shows the same resource as `first`, because it validates writes against its own
+ * view.
  */
 export function throughHandle(other: StoreBackend, first: StoreBackend): OutsideWriter {
   const isCurrent = other === first || other.capabilities.reads === "linearizable";

@@ -39,8 +39,8 @@ export function referenceCalls(
 }
 
 /**
- * Fails unless every verb rejects with this code and outcome `none`. Reads go first, because a rejected write may
- * clear a cache.
+ * Fails unless every verb rejects with this code and outcome `none`. Reads go first, because a
+ * rejected write may clear a cache.
  */
 export async function assertVerbsReject(
   backend: StoreBackend,

@@ -35,7 +35,10 @@ export class WatchRecorder {
     this.watch = watch;
   }
 
-  /** Creates the watch's iterator, as entering a `for await` loop does. The first `pull` does this too. */
+  /**
+   * Creates the watch's iterator, as entering a `for await` loop does. The first `pull` does this
+   * too.
+   */
   start(): AsyncIterator<WatchEvent> {
     return (this.#iterator ??= this.watch[Symbol.asyncIterator]());
   }

@@ -1,5 +1,8 @@
 #!/usr/bin/env node
-/** The `conformance` command. It checks Node's version first, because older ones cannot load the rest. */
+/**
+ * The `conformance` command. It checks Node's version first, because older ones cannot load the
+ * rest.
+ */
 
 const [major = 0, minor = 0] = process.versions.node.split(".").map(Number);
 

@@ -14,7 +14,9 @@ import { subcommands } from "./subcommands.ts";
 import type { Terminal } from "./terminal.ts";
 import { UsageError } from "./usage-error.ts";
 
-/** Runs the command and returns its exit status. Results go to the terminal, errors to `printError`. */
+/**
+ * Runs the command and returns its exit status. Results go to the terminal, errors to `printError`.
+ */
 export async function main(
   args: readonly string[],
   terminal: Terminal,

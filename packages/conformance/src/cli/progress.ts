@@ -26,7 +26,10 @@ const logIntervalMs = 10_000;
 /** How many running requirements the status names. */
 const mostNamed = 4;
 
-/** With `verbose`, prints every result, the requirements that do not apply, and the stacks and calls of failures. */
+/**
+ * With `verbose`, prints every result, the requirements that do not apply, and the stacks and calls
+ * of failures.
+ */
 export function createProgress(
   terminal: Terminal,
   verbose: boolean,

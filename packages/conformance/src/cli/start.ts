@@ -69,7 +69,9 @@ function fail(error: unknown): void {
   exit(2);
 }
 
-/** Exits once the output is flushed. Handles that a subject leaked must not keep the process alive. */
+/**
+ * Exits once the output is flushed. Handles that a subject leaked must not keep the process alive.
+ */
 function exit(status: number): void {
   const final = firstSignal?.status ?? status;
   process.stdout.write("", () => process.stderr.write("", () => exitNow(final)));

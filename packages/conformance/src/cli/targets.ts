@@ -1,4 +1,7 @@
-/** Turns the command's arguments into subjects. Each is a module, a store address or a driver program. */
+/**
+ * Turns the command's arguments into subjects. Each is a module, a store address or a driver
+ * program.
+ */
 
 import { existsSync, statSync } from "node:fs";
 import { extname, isAbsolute, join, relative } from "node:path";

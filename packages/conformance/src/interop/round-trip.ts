@@ -24,7 +24,10 @@ export interface TestStore {
 /** Opens a new, empty store. */
 export type OpenStore = () => Promise<TestStore>;
 
-/** Applies the manifests to a new store of `from`, and sends its snapshot to a new store of `to` and back. */
+/**
+ * Applies the manifests to a new store of `from`, and sends its snapshot to a new store of `to` and
+ * back.
+ */
 export async function roundTrip(
   manifests: readonly Manifest[],
   from: OpenStore,

@@ -1,4 +1,6 @@
-/** Backends with one deliberate bug each. They prove that every requirement of the suite can fail. */
+/**
+ * Backends with one deliberate bug each. They prove that every requirement of the suite can fail.
+ */
 
 import { concurrencyMutants } from "./concurrency/races.ts";
 import { capabilityMutants } from "./core/capabilities.ts";

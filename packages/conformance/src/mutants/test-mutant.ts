@@ -10,8 +10,8 @@ import {
 import type { Mutant } from "./mutant.ts";
 
 /**
- * The share of applicable requirements that a mutant must pass. A mutant that fails more is too crude to prove
- * anything.
+ * The share of applicable requirements that a mutant must pass. A mutant that fails more is too
+ * crude to prove anything.
  */
 const leastPassed = 0.85;
 
@@ -19,11 +19,13 @@ const leastPassed = 0.85;
 export interface MutantOptions {
   /** As in `RunOptions`. Default: 1, so that runs are repeatable. */
   readonly seed?: number | undefined;
-  /** The timeout of each check, in milliseconds. Default: 20,000, or 8,000 for a mutant that hangs. */
+  /**
+   * The timeout of each check, in milliseconds. Default: 20,000, or 8,000 for a mutant that hangs.
+   */
   readonly timeoutMs?: number | undefined;
   /**
-   * `named` runs only the requirements in `breaks`, so it cannot tell whether the mutant fails others. Default:
-   * `whole`.
+   * `named` runs only the requirements in `breaks`, so it cannot tell whether the mutant fails
+   * others. Default: `whole`.
    */
   readonly extent?: "named" | "whole" | undefined;
 }
@@ -57,9 +59,9 @@ export interface MutantVerdict {
 }
 
 /**
- * Tests one mutant. Each requirement in `breaks` must fail an assertion (or time out, if the mutant `hangs`) after
- * the bug took effect in that check. Any other failure must be listed in `mayFail`, unless it is a scenario or passes
- * on a second run.
+ * Tests one mutant. Each requirement in `breaks` must fail an assertion (or time out, if the mutant
+ * `hangs`) after the bug took effect in that check. Any other failure must be listed in `mayFail`,
+ * unless it is a scenario or passes on a second run.
  */
 export async function judgeMutant(
   mutant: Mutant,

@@ -33,7 +33,8 @@ export function replayOptions(
  * report did not come from the command.
  *
  * @example
- * replayCommand(report, [subject], "CORE-044"); // npx conformance ./my-backend.ts --filter CORE-044 --seed 7
+ * replayCommand(report, [subject], "CORE-044");
+ * // npx conformance ./my-backend.ts --filter CORE-044 --seed 7
  */
 export function replayCommand(
   { command, commandOptions = [], seed, full, settings }: Invocation,

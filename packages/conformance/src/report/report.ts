@@ -66,7 +66,9 @@ export interface RequirementReport {
 
 /** A call, hook or watch event in the trace of a failure, or a count of omitted ones. */
 export interface TracedCall {
-  /** The number of the line in `story` that it belongs to, from 1. It is 0 before the first step. */
+  /**
+   * The number of the line in `story` that it belongs to, from 1. It is 0 before the first step.
+   */
   readonly step: number;
   /** The call with its arguments, and its result or error code. */
   readonly text: string;
@@ -109,7 +111,10 @@ export interface SubjectReport {
   readonly module?: string;
   /** The address that was tested instead of a module, with any secrets masked. */
   readonly address?: string;
-  /** The arguments that selected a driver program instead of a module: `--exec` and `--address`, with any secrets masked. */
+  /**
+   * The arguments that selected a driver program instead of a module: `--exec` and `--address`,
+   * with any secrets masked.
+   */
   readonly program?: readonly string[];
   /** The backend's own name. */
   readonly backend: string;

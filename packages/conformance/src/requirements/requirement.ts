@@ -22,19 +22,20 @@ export interface Requirement {
   /** What to check first when it fails. */
   readonly fix?: string;
   /**
-   * The version of this package that added it, such as `1.3.0`; omitted if the major version started with it. Until
-   * the next major version it is provisional: it is reported but does not affect the result.
+   * The version of this package that added it, such as `1.3.0`; omitted if the major version
+   * started with it. Until the next major version it is provisional: it is reported but does not
+   * affect the result.
    */
   readonly since?: string;
   /**
-   * Whether it applies to a backend with these capabilities and this subject. Default: always. If a declared
-   * capability cannot be tested because a hook is missing, the check skips instead. Test for a hook here only if no
-   * capability requires that hook.
+   * Whether it applies to a backend with these capabilities and this subject. Default: always. If a
+   * declared capability cannot be tested because a hook is missing, the check skips instead. Test
+   * for a hook here only if no capability requires that hook.
    */
   readonly appliesTo?: (capabilities: Capabilities, subject: Subject) => boolean;
   /**
-   * Marks a stress requirement: a long check of many behaviours together, which any other bug may fail too. With
-   * `bail`, it runs after the short requirements.
+   * Marks a stress requirement: a long check of many behaviours together, which any other bug may
+   * fail too. With `bail`, it runs after the short requirements.
    */
   readonly isBroad?: true;
   /** Tests the backend. Throws, preferably an AssertionError, if it violates the requirement. */

@@ -7,7 +7,9 @@ import { fixturesOf, type Manifest } from "../fixtures/fixtures.ts";
 const plain = new CborEncoder();
 const long = new CborEncoder({ long: true });
 
-/** A well-formed native body with indefinite and oversized lengths, unsorted keys and unknown keys. */
+/**
+ * A well-formed native body with indefinite and oversized lengths, unsorted keys and unknown keys.
+ */
 export function unusualEnvelope(backend: StoreBackend): Manifest {
   const fixtures = fixturesOf(backend);
   const kind = fixtures.kindIn("native") ?? fixtures.kind;

@@ -93,7 +93,10 @@ export interface CheckContext extends Instance {
   readonly hasSteps: boolean;
   /** Opens another fresh store. `onStep` receives its steps, including those of opening it. */
   openAnother(onStep?: StepListener): Promise<Instance>;
-  /** Like `openAnother`. If the subject has an `endpoint`, the first handle connects through a relay. */
+  /**
+   * Like `openAnother`. If the subject has an `endpoint`, the first handle connects through a
+   * relay.
+   */
   openRelayed?(onStep?: StepListener): Promise<Instance>;
   /** Opens fresh stores whose directories and names start with that of the first one. */
   openRelated?(): Promise<readonly Instance[]>;

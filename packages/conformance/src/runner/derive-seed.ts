@@ -1,6 +1,9 @@
 /** Gives each requirement its own seed, independent of which other requirements run. */
 
-/** A seed between 0 and 2^31 - 1 that depends on the run's seed and the requirement's id only (FNV-1a). */
+/**
+ * A seed between 0 and 2^31 - 1 that depends on the run's seed and the requirement's id only
+ * (FNV-1a).
+ */
 export function deriveSeed(runSeed: number, id: string): number {
   let hash = 0x811c9dc5;
   for (const byte of new TextEncoder().encode(`${runSeed}:${id}`)) {

@@ -74,7 +74,10 @@ export class OpenStores {
     return await this.#openInstance(this.#fresh(), onStep);
   }
 
-  /** Opens a fresh store whose first handle connects through a relay, if the subject has an endpoint. */
+  /**
+   * Opens a fresh store whose first handle connects through a relay, if the subject has an
+   * endpoint.
+   */
   async openRelayed(onStep?: StepListener): Promise<Instance> {
     const { endpoint } = this.#subject;
     if (endpoint === undefined) return await this.openFresh(onStep);

@@ -133,7 +133,10 @@ export async function checkRequirement(
   return { report, details, failures: findings.kinds };
 }
 
-/** The calls that led to a failure or an inconclusive timeout: an excerpt for the report, and all of them for the details. */
+/**
+ * The calls that led to a failure or an inconclusive timeout: an excerpt for the report, and all of
+ * them for the details.
+ */
 function traceCalls(findings: Findings, stores: OpenStores): Pick<RequirementReport, "calls"> {
   const { failedAt, problems, inconclusive } = findings;
   if (failedAt === undefined || (problems.length === 0 && inconclusive === undefined)) return {};

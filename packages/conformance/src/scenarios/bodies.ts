@@ -1,6 +1,6 @@
 /**
- * The bodies that scenarios write: small ones that repeat, long ones that nearly repeat, and strings that formats
- * mishandle.
+ * The bodies that scenarios write: small ones that repeat, long ones that nearly repeat, and
+ * strings that formats mishandle.
  */
 
 import {
@@ -251,7 +251,10 @@ export class BodyFactory {
     return this.#read(ref, as, body, JSON.stringify(data.slice(0, 24)));
   }
 
-  /** With semantic fidelity, use only one format: equal text in two formats may or may not count as a change. */
+  /**
+   * With semantic fidelity, use only one format: equal text in two formats may or may not count as
+   * a change.
+   */
   #anyFormat(random: Random, { kind }: ResourceRef): ResourceFormat {
     const isExact = keepsBytes(this.#backend.capabilities, kind);
     return random.pick(this.formats(kind).slice(0, isExact ? undefined : 1));
@@ -274,7 +277,10 @@ export class BodyFactory {
     return this.#read(ref, as, other, value);
   }
 
-  /** A JSON entry's bytes labelled as YAML, since JSON is valid YAML. Other entries are returned unchanged. */
+  /**
+   * A JSON entry's bytes labelled as YAML, since JSON is valid YAML. Other entries are returned
+   * unchanged.
+   */
   relabelled(entry: Entry): Entry {
     const isText = entry.as === "json" && this.formats(entry.ref.kind).includes("yaml");
     const isExact = keepsBytes(this.#backend.capabilities, entry.ref.kind);
@@ -282,8 +288,8 @@ export class BodyFactory {
   }
 
   /**
-   * The same YAML with a byte order mark and trailing blank lines, which are lost if the body is decoded and
-   * re-encoded.
+   * The same YAML with a byte order mark and trailing blank lines, which are lost if the body is
+   * decoded and re-encoded.
    */
   padded({ ref, as, body, value }: Entry): Entry {
     return this.#read(
@@ -303,7 +309,8 @@ export class BodyFactory {
   }
 
   /**
-   * A random envelope: around a manifest or other bytes, with or without a format, in the usual or another encoding.
+   * A random envelope: around a manifest or other bytes, with or without a format, in the usual or
+   * another encoding.
    */
   #envelope(random: Random, ref: ResourceRef, value: string, extra: string): Uint8Array {
     const inner = random.pick([undefined, ...textFormatsOf(this.#backend.capabilities, ref.kind)]);
@@ -338,7 +345,10 @@ function entryOf(ref: ResourceRef, as: ResourceFormat, body: Uint8Array, value: 
   return { ref, format, payload, envelope: body, value, as, body, text };
 }
 
-/** The format of a generated payload that has no label: JSON starts with a brace, and YAML with `apiVersion`. */
+/**
+ * The format of a generated payload that has no label: JSON starts with a brace, and YAML with
+ * `apiVersion`.
+ */
 function formatFound(payload: Uint8Array): ResourceFormat | undefined {
   const start = new TextDecoder().decode(payload.subarray(0, 12));
   return start.startsWith("{") ? "json" : start.startsWith("apiVersion") ? "yaml" : undefined;

@@ -17,8 +17,8 @@ type Check = (context: CheckContext) => Promise<void>;
 const quickSize = 24;
 
 /**
- * A check that runs one short script on a new store, and then compares the whole store with the model. If the backend
- * cannot run a step that is not optional, the requirement is not applicable.
+ * A check that runs one short script on a new store, and then compares the whole store with the
+ * model. If the backend cannot run a step that is not optional, the requirement is not applicable.
  */
 export function scenario(...script: Script): Check {
   return async (context) => {
@@ -27,7 +27,10 @@ export function scenario(...script: Script): Check {
   };
 }
 
-/** Like `scenario`, for a declared capability that only this hook can test. Without the hook, the check is skipped. */
+/**
+ * Like `scenario`, for a declared capability that only this hook can test. Without the hook, the
+ * check is skipped.
+ */
 export function scenarioNeeding(
   hook: "crash" | "damage" | "reopen" | "outside" | "cutPower",
   ...script: Script
@@ -62,8 +65,9 @@ interface StressScenarios {
 }
 
 /**
- * A check that runs every script and then some random scenarios. By default, neither the clock nor the seed affects
- * which scripts run or their sizes. With a time budget, it continues with variations until the budget is used up.
+ * A check that runs every script and then some random scenarios. By default, neither the clock nor
+ * the seed affects which scripts run or their sizes. With a time budget, it continues with
+ * variations until the budget is used up.
  */
 export function stressScenarios({ scripts, stepPool }: StressScenarios): Check {
   const check: Check = async (context) => {
@@ -89,7 +93,8 @@ export function stressScenarios({ scripts, stepPool }: StressScenarios): Check {
     } else if (assigned !== undefined) {
       await run(assigned);
     } else if (isQuick) {
-      // Start with a random scenario, which has some of everything. Three seconds count as one scenario on any machine.
+      // Start with a random scenario, which has some of everything. Three seconds count as one
+      // scenario on any machine.
       while (done < (seconds ?? 0) / 3) await run(perRound - 1 + done++);
       notes.add(
         `quick mode ran ${done} of ${perRound} scenarios, with step sizes of at most ${quickSize}`,

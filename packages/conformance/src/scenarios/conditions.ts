@@ -21,7 +21,8 @@ export interface Condition {
 export const unconditional: Condition = { options: undefined, holds: true, text: "" };
 
 /**
- * Picks a supported precondition at random: none, a satisfied one, a stale revision, or another resource's revision.
+ * Picks a supported precondition at random: none, a satisfied one, a stale revision, or another
+ * resource's revision.
  */
 export function anyCondition(
   random: Random,

@@ -6,7 +6,10 @@ import { describeReference, mentions } from "./references.ts";
 import type { Scenario } from "./scenario.ts";
 import { mostSimilar } from "./similar-references.ts";
 
-/** The resource's latest writes and, if the scenario is about collisions, the references that resemble it. */
+/**
+ * The resource's latest writes and, if the scenario is about collisions, the references that
+ * resemble it.
+ */
 export function failureContext(scenario: Scenario, message: string): readonly string[] {
   const { model, similarReferences } = scenario;
   const keys = [...new Set(model.log)];

@@ -62,7 +62,10 @@ export async function replaceWithNewStore(scenario: Scenario): Promise<void> {
   scenario.watches = new Watches(scenario);
 }
 
-/** Starts closing the store of a failed scenario without waiting. If it hangs, the runner closes it later. */
+/**
+ * Starts closing the store of a failed scenario without waiting. If it hangs, the runner closes it
+ * later.
+ */
 export function abandonStore(scenario: Scenario): void {
   scenario.watches.release();
   for (const handle of scenario.handles) void rejection(handle.close());

@@ -1,4 +1,7 @@
-/** The expected contents of a store: a map that receives the same writes, and the history of each resource. */
+/**
+ * The expected contents of a store: a map that receives the same writes, and the history of each
+ * resource.
+ */
 
 import {
   compareReferences,
@@ -18,8 +21,8 @@ export interface Change {
   /** Undefined until a call or an event has shown it. */
   revision: Revision | undefined;
   /**
-   * `made`: the change happened, and watches must deliver it. `unsure`: it may have happened. `renewed`: the content
-   * is the same, but a restore or reopen may have given it a new revision.
+   * `made`: the change happened, and watches must deliver it. `unsure`: it may have happened.
+   * `renewed`: the content is the same, but a restore or reopen may have given it a new revision.
    */
   readonly how: "made" | "unsure" | "renewed";
   /** The handle that made the change; undefined for a restore or another client. */
@@ -92,8 +95,8 @@ export class Model {
   }
 
   /**
-   * Records the revision that a call reported for a change. Fails if it contradicts an earlier report or was used
-   * before. `source` names that call or event.
+   * Records the revision that a call reported for a change. Fails if it contradicts an earlier
+   * report or was used before. `source` names that call or event.
    */
   learn(key: string, change: Change, revision: Revision, source: string): void {
     if (change.revision === revision) return;
@@ -139,7 +142,10 @@ export class Model {
       .sort((a, b) => compareReferences(a.entry.ref, b.entry.ref));
   }
 
-  /** For each resource, the index in its history of its last change before the store's change number `at`. */
+  /**
+   * For each resource, the index in its history of its last change before the store's change number
+   * `at`.
+   */
   placesBefore(at: number): Map<string, number> {
     const places = [...this.#histories].map(
       ([key, history]) => [key, history.findLastIndex((change) => change.at < at)] as const,

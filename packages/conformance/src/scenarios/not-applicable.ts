@@ -2,7 +2,10 @@
 
 import type { CheckContext } from "../runner/check-context.ts";
 
-/** Ends the check as not applicable, or as skipped if the context comes from a runner without that result. */
+/**
+ * Ends the check as not applicable, or as skipped if the context comes from a runner without that
+ * result.
+ */
 export function notApplicable(context: CheckContext, reason: string): never {
   return context.notApplicable?.(reason) ?? context.skip(reason);
 }

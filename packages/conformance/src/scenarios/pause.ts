@@ -5,7 +5,10 @@ import { nextTurn } from "../runner/timing/next-turn.ts";
 import { runOutsideScopes } from "../runner/leaks/requirement-scope.ts";
 import type { Random } from "./random.ts";
 
-/** A store waits on microtasks, event loop turns or I/O. To race with it, a delay must use the same unit. */
+/**
+ * A store waits on microtasks, event loop turns or I/O. To race with it, a delay must use the same
+ * unit.
+ */
 export const paces = ["callbacks", "turns", "milliseconds"] as const;
 export type Pace = (typeof paces)[number];
 
@@ -16,7 +19,10 @@ export async function pause(random: Random, pace: Pace = random.pick(paces)): Pr
     else await (pace === "turns" ? nextTurn() : Promise.resolve());
 }
 
-/** Returns the same promise, marked as handled, so that it can be awaited later without an unhandled rejection. */
+/**
+ * Returns the same promise, marked as handled, so that it can be awaited later without an unhandled
+ * rejection.
+ */
 export function awaitedLater<T>(promise: Promise<T>): Promise<T> {
   promise.catch(() => {});
   return promise;

@@ -107,7 +107,9 @@ export class Reader {
     });
   }
 
-  /** Like `settle`, for a handle that may still be reconnecting. It makes no call while it waits. */
+  /**
+   * Like `settle`, for a handle that may still be reconnecting. It makes no call while it waits.
+   */
   async settleAfterOutage(): Promise<void> {
     await this.#catchUp(0, (event, missing) => {
       const what = `after the connection broke, ${this.name} neither rejected nor delivered ${missing}`;
@@ -139,8 +141,8 @@ export class Reader {
   }
 
   /**
-   * On a slow machine a late event proves nothing. Write the resource again: if that event arrives first, one was
-   * lost.
+   * On a slow machine a late event proves nothing. Write the resource again: if that event arrives
+   * first, one was lost.
    */
   async #probe(limit: unknown): Promise<never> {
     const ref = this.#replica.awaitedResource;
@@ -190,7 +192,9 @@ export class Reader {
     this.#wake();
   }
 
-  /** The resource's current revision; null if it is missing, undefined if the read fails otherwise. */
+  /**
+   * The resource's current revision; null if it is missing, undefined if the read fails otherwise.
+   */
   async #shown(ref: ResourceRef): Promise<ShownRevision> {
     try {
       return (await this.backend.get(ref, this.#scenario.bodies.fullestFormat(ref.kind))).revision;

@@ -1,6 +1,6 @@
 /**
- * The references that a scenario uses: few, so that writes collide, and similar, so that a careless store confuses
- * them.
+ * The references that a scenario uses: few, so that writes collide, and similar, so that a careless
+ * store confuses them.
  */
 
 import { type Capabilities, formatReference, referenceKey, type ResourceRef } from "@engenho/sdk";
@@ -10,7 +10,10 @@ import type { Random } from "./random.ts";
 
 const long = (letter: string, last: string): string => letter.repeat(252) + last;
 
-/** Names that share a prefix, fold to the same string, or are special in file systems, paths or JavaScript. */
+/**
+ * Names that share a prefix, fold to the same string, or are special in file systems, paths or
+ * JavaScript.
+ */
 const families: readonly (readonly string[])[] = [
   ["a", "ab", "a-b", "a.b", "A"],
   ["web", "web-1", "web-10", "web-1-0"],
@@ -24,8 +27,8 @@ const families: readonly (readonly string[])[] = [
 ];
 
 /**
- * References of the maximum length in characters and in bytes. Each differs from another in the last character of one
- * field.
+ * References of the maximum length in characters and in bytes. Each differs from another in the
+ * last character of one field.
  */
 export const longestRefs: readonly ResourceRef[] = ["n", "\u{1f600}"].flatMap((letter) => {
   const [one, two] = [long(letter, "1"), long(letter, "2")];
@@ -68,8 +71,8 @@ export function populate(
   // Long references also need room in the body.
   if (!fixtures.acceptsAnything() || capabilities.maxBodyBytes < 8_192)
     return plainPopulation(random, capabilities, fixtures);
-  // Only stress scenarios use long kinds: they make failures hard to read, and one bug would fail every focused
-  // requirement.
+  // Only stress scenarios use long kinds: they make failures hard to read, and one bug would fail
+  // every focused requirement.
   const some = random.pick(kinds.filter(([kind]) => isStress || kind.length < 100));
   const namespaces = [...random.some(spaces, 2), undefined];
   const names = new Set([
@@ -140,7 +143,10 @@ function cross(places: readonly Place[], names: readonly string[]): ResourceRef[
   return places.flatMap((place) => names.map((name) => ({ ...place, name })));
 }
 
-/** Formats a reference for the trace. Long fields keep only their start and end, which is where they differ. */
+/**
+ * Formats a reference for the trace. Long fields keep only their start and end, which is where they
+ * differ.
+ */
 export function describeReference({ kind, name, namespace }: ResourceRef): string {
   const ref = { kind: short(kind), name: short(name) };
   const text = formatReference(
@@ -150,7 +156,10 @@ export function describeReference({ kind, name, namespace }: ResourceRef): strin
   return text.replaceAll(/[\u0300-\u036f]/g, (mark) => `\\u0${mark.charCodeAt(0).toString(16)}`);
 }
 
-/** Whether the text contains this description of a reference, and not only a longer one that starts with it. */
+/**
+ * Whether the text contains this description of a reference, and not only a longer one that starts
+ * with it.
+ */
 export function mentions(text: string, reference: string): boolean {
   return text
     .split(reference)

@@ -29,18 +29,27 @@ interface Failure {
 
 /** What a scenario that passed was unable to test. */
 export interface Coverage {
-  /** What a step that is not optional needed in order to run; undefined if each of them ran at least once. */
+  /**
+   * What a step that is not optional needed in order to run; undefined if each of them ran at least
+   * once.
+   */
   readonly unmetRequirement: string | undefined;
   /** Remarks for the report. */
   readonly notes: readonly string[];
 }
 
-/** After a step larger than this, other requirements get a turn. An in-memory store would otherwise starve them. */
+/**
+ * After a step larger than this, other requirements get a turn. An in-memory store would otherwise
+ * starve them.
+ */
 const largeStep = 24;
 
 const longWaitMs = 15_000;
 
-/** Runs a script on a new store. If it fails, throws a `ScenarioError` with the shortest failing form that was found. */
+/**
+ * Runs a script on a new store. If it fails, throws a `ScenarioError` with the shortest failing
+ * form that was found.
+ */
 export async function runScenario(
   context: ScenarioContext,
   number: number,
@@ -85,7 +94,8 @@ async function runSteps(
   try {
     for (const { run, size, isOptional, seed: stepSeed } of steps) {
       started++;
-      // The runner's limit on progress, which detects endless stores, applies per step and grows with its size.
+      // The runner's limit on progress, which detects endless stores, applies per step and grows
+      // with its size.
       if (scope !== undefined) scope.excused = scope.progress + 100 * size;
       await useHandle(scenario, new Random(stepSeed).pick(scenario.handles));
       const linesBefore = trace.length;
@@ -117,12 +127,16 @@ async function runSteps(
   return { unmetRequirement, notes };
 }
 
-/** Drops steps while the scenario still fails, then finds each step's smallest failing size, which is often a backend limit. */
+/**
+ * Drops steps while the scenario still fails, then finds each step's smallest failing size, which
+ * is often a backend limit.
+ */
 async function shrink(context: ScenarioContext, seed: number, first: Failure): Promise<Failure> {
   // Another attempt would double a wait that is long already.
   if (first.error instanceof LimitError && first.error.limitMs > longWaitMs) return first;
   const deadline = performance.now() + (context.isStress ? 6_000 : 500);
-  // A stress scenario gets some attempts regardless of the deadline, unless each would have to wait for a timeout.
+  // A stress scenario gets some attempts regardless of the deadline, unless each would have to wait
+  // for a timeout.
   let freeAttempts = context.isStress && !(first.error instanceof LimitError) ? 12 : 0;
   let smallest = first;
   const fails = async (steps: readonly SeededStep[]): Promise<boolean> => {

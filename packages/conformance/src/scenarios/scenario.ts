@@ -1,4 +1,7 @@
-/** The state of one running scenario: a store, its model, and the trace. Writes go through it to update both. */
+/**
+ * The state of one running scenario: a store, its model, and the trace. Writes go through it to
+ * update both.
+ */
 
 import {
   type ApplyResult,
@@ -58,7 +61,10 @@ interface StorageSteps {
   listener: (() => void) | undefined;
 }
 
-/** A stress scenario checks more at every step. A focused one checks little else, so that one bug fails few requirements. */
+/**
+ * A stress scenario checks more at every step. A focused one checks little else, so that one bug
+ * fails few requirements.
+ */
 export type ScenarioContext = RunnerContext & { readonly isStress?: boolean };
 
 /** Says how the stored version relates to a new one, which decides an apply's `operation`. */
@@ -91,9 +97,15 @@ export class Scenario implements WatchHost {
   others: StoreBackend[] = [];
   /** The handle that calls go to. */
   backend: StoreBackend;
-  /** False for a crash image or a store that others have written. The `cutPower` and `fail` hooks need not work on those. */
+  /**
+   * False for a crash image or a store that others have written. The `cutPower` and `fail` hooks
+   * need not work on those.
+   */
   isOriginal = true;
-  /** Whether buffers are overwritten after they are applied or read. Stress scenarios always do that. */
+  /**
+   * Whether buffers are overwritten after they are applied or read. Stress scenarios always do
+   * that.
+   */
   overwrites = false;
   /** Its listener is called before each change to storage, if the subject has `steps`. */
   readonly steps: StorageSteps;
@@ -146,7 +158,9 @@ export class Scenario implements WatchHost {
     return this.isDurable && this.context.subject.crash !== undefined && this.others.length === 0;
   }
 
-  /** Whether closing leaves no handle open. The external writer of a shared store may be a handle. */
+  /**
+   * Whether closing leaves no handle open. The external writer of a shared store may be a handle.
+   */
   get isAlone(): boolean {
     const writerIsHandle =
       this.#externalWriter !== undefined && this.context.subject.outside === undefined;
@@ -162,7 +176,10 @@ export class Scenario implements WatchHost {
     return [this.instance.backend, ...this.others];
   }
 
-  /** The hook for the next crash image, alternating between the two if possible; undefined if there is none. */
+  /**
+   * The hook for the next crash image, alternating between the two if possible; undefined if there
+   * is none.
+   */
   nextCrashHook(): "crash" | "cutPower" | undefined {
     if (!this.canCrash) return undefined;
     const canCutPower =
@@ -204,12 +221,17 @@ export class Scenario implements WatchHost {
     if (history !== undefined) history.step = this.trace.length;
   }
 
-  /** Records that the current step cannot run. `need` completes the sentence "this step needs …". */
+  /**
+   * Records that the current step cannot run. `need` completes the sentence "this step needs …".
+   */
   skipStep(need: string): void {
     this.unmetNeeds.push(need);
   }
 
-  /** Plans a write that changes the resource: a delete with probability `deletes` if it exists, otherwise a new body. */
+  /**
+   * Plans a write that changes the resource: a delete with probability `deletes` if it exists,
+   * otherwise a new body.
+   */
   change(random: Random, ref: ResourceRef, deletes = 0.35): Write {
     const isDelete = this.model.present.has(referenceKey(ref)) && random.chance(deletes);
     return { ref, entry: isDelete ? undefined : this.bodies.fresh(random, ref) };
@@ -235,7 +257,10 @@ export class Scenario implements WatchHost {
     return await withResultTimeout(assertResolves(call, what), `${what} did not settle`, 0.7);
   }
 
-  /** The result of a call that covers the whole store. It gets an extra 100 ms per resource, and for `more` resources. */
+  /**
+   * The result of a call that covers the whole store. It gets an extra 100 ms per resource, and for
+   * `more` resources.
+   */
   async awaitLongCall<T>(what: string, call: Promise<T>, more = 0): Promise<T> {
     const result = assertResolves(call, what);
     for (let left = this.model.present.size + more; left > 20; left -= 10) {
@@ -275,7 +300,10 @@ export class Scenario implements WatchHost {
     return this.expect(write, this.issue(write, condition?.options), condition);
   }
 
-  /** Makes writes to different resources, `clients` at a time. With `random`, the clients are staggered. */
+  /**
+   * Makes writes to different resources, `clients` at a time. With `random`, the clients are
+   * staggered.
+   */
   async writeAll(writes: readonly Write[], clients = 40, random?: Random): Promise<void> {
     await mapConcurrently(writes, clients, async (write) => {
       if (random !== undefined) await pause(random, random.pick(["callbacks", "turns"]));
@@ -291,7 +319,8 @@ export class Scenario implements WatchHost {
   ): Promise<ApplyResult | void> {
     const rest = options === undefined ? [] : [options];
     if (entry === undefined) return awaitedLater(by.delete(ref, ...rest));
-    // A view into a larger Buffer: its `slice` does not copy, and its `buffer` has extra bytes (CORE-047).
+    // A view into a larger Buffer: its `slice` does not copy, and its `buffer` has extra bytes
+    // (CORE-047).
     const body = Buffer.concat([Uint8Array.of(0), entry.body]).subarray(1);
     const call = awaitedLater(by.apply(entry.as, body, ...rest));
     if (!this.isStress && !this.overwrites) return call;
@@ -302,7 +331,9 @@ export class Scenario implements WatchHost {
     return this.overwrites ? awaitedLater(call.finally(assertIntact)) : call;
   }
 
-  /** Checks the result of a write that is next in its resource's order, and records it in the model. */
+  /**
+   * Checks the result of a write that is next in its resource's order, and records it in the model.
+   */
   async expect(
     { ref, entry }: Write,
     call: Promise<ApplyResult | void>,

@@ -34,8 +34,9 @@ const interludes: Script = [
 ];
 
 /**
- * The script for one round. A bug may need two steps that no script combines, so later rounds insert random steps, and
- * stay small so that many can run. Every third round instead runs only the large scripts, at five times their size.
+ * The script for one round. A bug may need two steps that no script combines, so later rounds
+ * insert random steps, and stay small so that many can run. Every third round instead runs only the
+ * large scripts, at five times their size.
  */
 export function variation(script: Script, round: number, random: Random): Script {
   if (round === 0) return script;

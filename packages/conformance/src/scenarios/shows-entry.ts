@@ -1,4 +1,6 @@
-/** Compares a read result with the expected entry, as strictly as the backend's fidelity requires. */
+/**
+ * Compares a read result with the expected entry, as strictly as the backend's fidelity requires.
+ */
 
 import { inspect, isDeepStrictEqual } from "node:util";
 import {
@@ -17,7 +19,10 @@ import type { Entry } from "./bodies.ts";
 const isText = (format: ResourceFormat | undefined): boolean =>
   format === "yaml" || format === "json";
 
-/** The format that a list returns an entry in. If it differs from the requested one, `get` must reject. */
+/**
+ * The format that a list returns an entry in. If it differs from the requested one, `get` must
+ * reject.
+ */
 export function formatShown(
   { format, isUntranslatable }: Entry,
   requested: ResourceFormat,
@@ -56,7 +61,10 @@ export function assertShows(
   }
 }
 
-/** Fails unless the bytes are equal. If they are a manifest with another value, names the field that differs. */
+/**
+ * Fails unless the bytes are equal. If they are a manifest with another value, names the field that
+ * differs.
+ */
 function assertSamePayload({ format, payload }: Entry, body: Uint8Array, what: string): void {
   if (body instanceof Uint8Array && Buffer.compare(body, payload) === 0) return;
   const [found, wanted] = [parsed(format, body), parsed(format, payload)];

@@ -6,7 +6,10 @@ type Fields = readonly [kind: string, namespace: string, name: string];
 
 const separators = ["/", ":", "::", ".", "-", "_", "|", " ", "%2F", ",", "#", "\t", ""];
 
-/** Each way to confuse references, with the key that it gives a reference. The closest likeness comes first. */
+/**
+ * Each way to confuse references, with the key that it gives a reference. The closest likeness
+ * comes first.
+ */
 const schemes: readonly (readonly [likeness: string, key: (fields: Fields) => string])[] = [
   ["differs only in case", (fields) => fields.join("\0").toLowerCase()],
   ["differs only in Unicode normalization", (fields) => fields.join("\0").normalize("NFKC")],

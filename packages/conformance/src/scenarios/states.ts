@@ -30,11 +30,16 @@ export interface Reading {
   readonly cursor?: Cursor;
   /** Only this kind is compared. Default: all. */
   readonly kind?: string | undefined;
-  /** Whether all resources must come from the same state. Otherwise each may come from any state. */
+  /**
+   * Whether all resources must come from the same state. Otherwise each may come from any state.
+   */
   readonly isInstant: boolean;
 }
 
-/** Fails unless the reading matches one of the states. Returns that state's index, or -1 for a permitted mixture. */
+/**
+ * Fails unless the reading matches one of the states. Returns that state's index, or -1 for a
+ * permitted mixture.
+ */
 export function assertAmong(
   scenario: Scenario,
   reading: Reading,
@@ -100,8 +105,9 @@ export function itemsOf(snapshot: Uint8Array): readonly Resource[] {
 }
 
 /**
- * Opens a crash image taken at this instant and compares it with the allowed states. The store itself keeps running.
- * This finds a lost write before a later write, a compaction or `close` can hide it.
+ * Opens a crash image taken at this instant and compares it with the allowed states. The store
+ * itself keeps running. This finds a lost write before a later write, a compaction or `close` can
+ * hide it.
  */
 export async function assertCrashImage(
   scenario: Scenario,

@@ -3,10 +3,16 @@
 import type { Random } from "./random.ts";
 import type { Scenario } from "./scenario.ts";
 
-/** Does something to a store, records it in the trace, and fails if the store's results differ from the model's. */
+/**
+ * Does something to a store, records it in the trace, and fails if the store's results differ from
+ * the model's.
+ */
 export interface Step {
   readonly run: (scenario: Scenario, random: Random, size: number) => Promise<void>;
-  /** The number of resources, writes or repetitions. A failing scenario is retried with smaller sizes. */
+  /**
+   * The number of resources, writes or repetitions. A failing scenario is retried with smaller
+   * sizes.
+   */
   readonly size: number;
   /** Whether the requirement counts as tested even if the backend cannot run this step. */
   readonly isOptional?: true;
@@ -20,7 +26,10 @@ export function step(run: (scenario: Scenario, random: Random) => Promise<void>)
   return { run, size: 1 };
 }
 
-/** A step with a size. `run` must use its own `size` argument, because shrinking and quick mode change it. */
+/**
+ * A step with a size. `run` must use its own `size` argument, because shrinking and quick mode
+ * change it.
+ */
 export function sizedStep(size: number, run: Step["run"]): Step {
   return { run, size };
 }

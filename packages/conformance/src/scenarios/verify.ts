@@ -24,7 +24,10 @@ export async function useHandle(scenario: Scenario, handle: StoreBackend): Promi
   await catchUp(scenario);
 }
 
-/** Waits until the current handle shows other writers' changes. With linearizable reads there is nothing to wait for. */
+/**
+ * Waits until the current handle shows other writers' changes. With linearizable reads there is
+ * nothing to wait for.
+ */
 export async function catchUp(scenario: Scenario, limitMs?: number): Promise<void> {
   const { backend, bodies, caughtUpTo, model } = scenario;
   const from = caughtUpTo.get(backend) ?? 0;
@@ -148,7 +151,10 @@ function assertCounts({ backend, model, watches }: Scenario): void {
   assertEqual({ ...counts, state }, expected, "diagnostics (CORE-008)");
 }
 
-/** Checks lists, a sample of gets, the counts and every watch. A stress scenario also checks a snapshot. */
+/**
+ * Checks lists, a sample of gets, the counts and every watch. A stress scenario also checks a
+ * snapshot.
+ */
 export async function verifyState(scenario: Scenario, random: Random): Promise<void> {
   const { kinds, namespaces, refs } = scenario.population;
   const present = scenario.model.refs();

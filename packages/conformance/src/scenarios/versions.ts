@@ -8,7 +8,10 @@ import type { WatchHost } from "./watch-host.ts";
 
 type Store = Pick<WatchHost, "backend" | "bodies" | "model">;
 
-/** Like `assertShows`. If the read shows another version, the message names it instead of comparing bytes. */
+/**
+ * Like `assertShows`. If the read shows another version, the message names it instead of comparing
+ * bytes.
+ */
 export function assertShowsVersion(
   store: Store,
   entry: Entry,

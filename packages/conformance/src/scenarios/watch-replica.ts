@@ -20,7 +20,10 @@ import { showsEntry } from "./shows-entry.ts";
 import { assertShowsVersion } from "./versions.ts";
 import type { WatchHost } from "./watch-host.ts";
 
-/** The revision that a `get` returned: null if the resource was missing, undefined if there is no result. */
+/**
+ * The revision that a `get` returned: null if the resource was missing, undefined if there is no
+ * result.
+ */
 export type ShownRevision = Revision | null | undefined;
 
 /** Applies events by the rules of `WatchEvent`. It never waits and makes no calls. */
@@ -43,7 +46,10 @@ export class WatchReplica {
   readonly #copy = new Set<string>();
   #isReplay: boolean;
   #changes = 0;
-  /** From this store change on, the reader must receive events even for resources that it does not know. */
+  /**
+   * From this store change on, the reader must receive events even for resources that it does not
+   * know.
+   */
   #eventsDueFrom: number;
   /** The number of store changes when the watch was opened. */
   readonly #openedAt: number;
@@ -154,7 +160,8 @@ export class WatchReplica {
       );
     // A `deleted` event carries the previous version.
     let described = this.#change(key, type === "deleted" ? place - 1 : place);
-    // External changes may be merged, so the deleted version can be the one that the reader knows or any later one.
+    // External changes may be merged, so the deleted version can be the one that the reader knows
+    // or any later one.
     if (type === "deleted" && described?.by !== this.#backend)
       described =
         this.#scenario.model
@@ -174,7 +181,8 @@ export class WatchReplica {
         this.#scenario.model.learn(key, described, resource.revision, what);
     }
     this.#checkShown(key, shown, place, what);
-    // A restore may emit `deleted` for a resource that it recreates; the `added` event is then still due.
+    // A restore may emit `deleted` for a resource that it recreates; the `added` event is then
+    // still due.
     const isRenewal = type === "deleted" && this.#change(key, place)?.entry !== undefined;
     this.#known.set(key, isRenewal ? place - 1 : place);
     if (latest > place) this.#unsure.set(key, latest);
@@ -226,8 +234,9 @@ export class WatchReplica {
   }
 
   /**
-   * Finds the change in the resource's history that an event describes. Returns the first and last matching indexes,
-   * which differ if the same body was written again and no call reported its revision.
+   * Finds the change in the resource's history that an event describes. Returns the first and last
+   * matching indexes, which differ if the same body was written again and no call reported its
+   * revision.
    */
   #placesOf(
     key: string,
@@ -294,7 +303,9 @@ export class WatchReplica {
     );
   }
 
-  /** Describes the first event that the reader is still waiting for; undefined if it has caught up. */
+  /**
+   * Describes the first event that the reader is still waiting for; undefined if it has caught up.
+   */
   missing(): string | undefined {
     const { model } = this.#scenario;
     for (const key of model.log.slice(this.#seen)) if (this.#isMine(key)) this.#open.add(key);

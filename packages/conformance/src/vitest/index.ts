@@ -75,7 +75,8 @@ export function conformance(subject: Subject, options: ConformanceOptions = {}):
             refuseFakeTimers();
             const { report, details } = await runRequirement(prepared, requirement, settings);
             if (failsRun(report)) throw failure(report, details, subject, settings);
-            // Lets a JSON report tell these from tests that were skipped for a missing hook or server.
+            // Lets a JSON report tell these from tests that were skipped for a missing hook or
+            // server.
             if (report.notApplicable === true) Object.assign(task.meta, { notApplicable: true });
             if (report.status !== "passed") skip(skipReason(report));
           });

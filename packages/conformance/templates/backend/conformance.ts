@@ -33,7 +33,8 @@ const subject: Subject = defineSubject({
   // simulate that, declare "process":
   //   cutPower: (store, copy) => …,
   //
-  // For a driver with `changes`. Breaks the open handles' connections, and trims the change history:
+  // For a driver with `changes`. Breaks the open handles' connections, and trims the change
+  // history:
   //   disconnect: ({ directory }) => killClientsOf(prefixOf(directory)),
   //   compact: ({ directory }) => trimStream(prefixOf(directory)),
   //
@@ -50,7 +51,8 @@ const subject: Subject = defineSubject({
   // For a system that validates objects and would refuse the suite's manifests:
   //   manifest: { write: ({ kind, name, namespace, value }) => …, read: (format, body) => … },
   //
-  // Requirements that you know fail, with the reason. An entry that passes is reported as a failure:
+  // Requirements that you know fail, with the reason. An entry that passes is reported as a
+  // failure:
   //   knownFailures: { "CORE-072": "the database orders by UTF-16" },
 });
 

@@ -1,8 +1,8 @@
 /**
  * Accepts only JSON, not even `native`, and bodies of at most 1,024 bytes.
  *
- * Why this is correct: a backend chooses its `formats` and `maxBodyBytes`, and 1,024 is the smallest limit
- * that the suite can test.
+ * Why this is correct: a backend chooses its `formats` and `maxBodyBytes`, and 1,024 is the
+ * smallest limit that the suite can test.
  */
 
 import { defineSubject } from "@engenho/conformance";

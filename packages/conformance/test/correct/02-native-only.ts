@@ -1,8 +1,8 @@
 /**
  * Accepts only envelopes, and only those without a `format` field.
  *
- * Why this is correct: a backend chooses its `formats` (CORE-012), and the `format` of an envelope is
- * optional.
+ * Why this is correct: a backend chooses its `formats` (CORE-012), and the `format` of an envelope
+ * is optional.
  */
 
 import { defineSubject } from "@engenho/conformance";

@@ -1,8 +1,9 @@
 /**
- * Its first format is a custom one that is never translated. Of the built-in formats it accepts only YAML.
+ * Its first format is a custom one that is never translated. Of the built-in formats it accepts
+ * only YAML.
  *
- * Why this is correct: an adapter may add a format, and a format without a parser and a printer has no
- * translation.
+ * Why this is correct: an adapter may add a format, and a format without a parser and a printer has
+ * no translation.
  */
 
 import { defineSubject } from "@engenho/conformance";

@@ -1,8 +1,8 @@
 /**
  * Reads return live objects, which are reformatted and have a `status` that was never applied.
  *
- * Why this is correct: with `fidelity: "semantic"`, only the applied fields must be equal (CORE-019).
- * `native` still has the applied bytes (CORE-064).
+ * Why this is correct: with `fidelity: "semantic"`, only the applied fields must be equal
+ * (CORE-019). `native` still has the applied bytes (CORE-064).
  */
 
 import { defineSubject } from "@engenho/conformance";

@@ -1,5 +1,6 @@
 /**
- * Translations into JSON or YAML escape every character of strings and keys, and YAML is in flow style.
+ * Translations into JSON or YAML escape every character of strings and keys, and YAML is in flow
+ * style.
  *
  * Why this is correct: a translation must have an equal value. Its formatting is not specified.
  */

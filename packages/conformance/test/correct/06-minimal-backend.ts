@@ -1,8 +1,10 @@
 /**
- * Has only the four required verbs and no preconditions. A reopened store has every second resource.
+ * Has only the four required verbs and no preconditions. A reopened store has every second
+ * resource.
  *
- * Why this is correct: the other verbs are optional (CORE-015), and a store without durability may keep any
- * part of its data (CORE-016). A second open of a `private` store may reject with `locked` (CORE-021).
+ * Why this is correct: the other verbs are optional (CORE-015), and a store without durability may
+ * keep any part of its data (CORE-016). A second open of a `private` store may reject with `locked`
+ * (CORE-021).
  */
 
 import { defineSubject, type StoreContext } from "@engenho/conformance";

@@ -1,9 +1,9 @@
 /**
- * Its kinds contain dots without belonging to an API group, or contain spaces and non-ASCII letters. Each has
- * its own formats and size limit.
+ * Its kinds contain dots without belonging to an API group, or contain spaces and non-ASCII
+ * letters. Each has its own formats and size limit.
  *
- * Why this is correct: a reference field may be any well-formed Unicode string, and `kinds` may narrow the
- * formats and the size for each kind.
+ * Why this is correct: a reference field may be any well-formed Unicode string, and `kinds` may
+ * narrow the formats and the size for each kind.
  */
 
 import { defineSubject } from "@engenho/conformance";

@@ -1,9 +1,9 @@
 /**
- * A snapshot reads its kinds at two different moments. A restore writes one resource at a time, last kind
- * first, and readers see each step.
+ * A snapshot reads its kinds at two different moments. A restore writes one resource at a time,
+ * last kind first, and readers see each step.
  *
- * Why this is correct: it declares `snapshot: "per-kind"` (SNAP-017) and `restore: "resumable"`, so SNAP-018
- * does not apply.
+ * Why this is correct: it declares `snapshot: "per-kind"` (SNAP-017) and `restore: "resumable"`, so
+ * SNAP-018 does not apply.
  */
 
 import { setImmediate as turn } from "node:timers/promises";

@@ -1,8 +1,9 @@
 /**
- * A durable store that does not persist revisions: every resource gets a new one each time the store opens.
+ * A durable store that does not persist revisions: every resource gets a new one each time the
+ * store opens.
  *
- * Why this is correct: CORE-100 requires the same bytes after a reopen, and CORE-104 does not require an
- * earlier revision to stay valid.
+ * Why this is correct: CORE-100 requires the same bytes after a reopen, and CORE-104 does not
+ * require an earlier revision to stay valid.
  */
 
 import { hash } from "node:crypto";

@@ -1,8 +1,9 @@
 /**
- * Cursors are thousands of characters of any script, with line breaks, and no watch ever resumes from one.
+ * Cursors are thousands of characters of any script, with line breaks, and no watch ever resumes
+ * from one.
  *
- * Why this is correct: cursors are opaque. With `resume: false`, a watch from any cursor starts with a
- * `reset` (WATCH-018).
+ * Why this is correct: cursors are opaque. With `resume: false`, a watch from any cursor starts
+ * with a `reset` (WATCH-018).
  */
 
 import { randomInt } from "node:crypto";

@@ -1,8 +1,8 @@
 /**
  * A bookmark follows every live event.
  *
- * Why this is correct: the specification says where bookmarks are required (WATCH-001, 014, 017 and 029) and
- * does not limit their number.
+ * Why this is correct: the specification says where bookmarks are required (WATCH-001, 014, 017 and
+ * 029) and does not limit their number.
  */
 
 import { defineSubject } from "@engenho/conformance";

@@ -1,9 +1,9 @@
 /**
- * A handle sees external writes late, merges consecutive replacements of a resource, and reorders changes to
- * different resources.
+ * A handle sees external writes late, merges consecutive replacements of a resource, and reorders
+ * changes to different resources.
  *
- * Why this is correct: only `reads: "linearizable"` requires immediate visibility (CORE-018). External
- * changes may be merged, and events for different resources have no order.
+ * Why this is correct: only `reads: "linearizable"` requires immediate visibility (CORE-018).
+ * External changes may be merged, and events for different resources have no order.
  */
 
 import { defineSubject, type StoreContext } from "@engenho/conformance";
@@ -26,7 +26,9 @@ async function openHandle({ directory }: StoreContext): Promise<StoreBackend> {
   });
 }
 
-/** Groups changes by resource in reverse order, and drops external puts that a later one replaces. */
+/**
+ * Groups changes by resource in reverse order, and drops external puts that a later one replaces.
+ */
 function arrange(reported: readonly Reported[]): StoreChange[] {
   const byResource = Map.groupBy(reported, ({ change }) => keyOf(change));
   return [...byResource.values()]

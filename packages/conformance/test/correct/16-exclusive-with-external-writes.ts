@@ -1,8 +1,8 @@
 /**
  * A second handle cannot be opened, but other programs write to the store.
  *
- * Why this is correct: `sharing` and `externalWrites` are separate capabilities, and only `sharing: "shared"`
- * requires external writes.
+ * Why this is correct: `sharing` and `externalWrites` are separate capabilities, and only
+ * `sharing: "shared"` requires external writes.
  */
 
 import { defineSubject, type StoreContext } from "@engenho/conformance";

@@ -1,8 +1,9 @@
 /**
- * Bodies and snapshots are Buffers or a subclass of Uint8Array, in the middle of larger buffers. References
- * are frozen, have no prototype and list their fields in another order.
+ * Bodies and snapshots are Buffers or a subclass of Uint8Array, in the middle of larger buffers.
+ * References are frozen, have no prototype and list their fields in another order.
  *
- * Why this is correct: the contract accepts any Uint8Array, and any object with the fields of a reference.
+ * Why this is correct: the contract accepts any Uint8Array, and any object with the fields of a
+ * reference.
  */
 
 import { defineSubject } from "@engenho/conformance";

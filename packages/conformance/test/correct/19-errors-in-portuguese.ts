@@ -1,8 +1,8 @@
 /**
  * Error messages are in Portuguese, and errors come from another copy of the SDK.
  *
- * Why this is correct: messages are free text apart from what they must name (CORE-011, 012, 034, SNAP-009,
- * 010), and `BackendError.is` works across copies.
+ * Why this is correct: messages are free text apart from what they must name (CORE-011, 012, 034,
+ * SNAP-009, 010), and `BackendError.is` works across copies.
  */
 
 import { defineSubject } from "@engenho/conformance";

@@ -1,9 +1,10 @@
 /**
- * The backend's members are read-only, and each access returns a new value. Capability lists are reversed,
- * the name contains pattern and format characters, and diagnostics contain values that are not JSON.
+ * The backend's members are read-only, and each access returns a new value. Capability lists are
+ * reversed, the name contains pattern and format characters, and diagnostics contain values that
+ * are not JSON.
  *
- * Why this is correct: capabilities only have to stay equal, their lists have no order, and a backend may add
- * any field to its diagnostics (CORE-008).
+ * Why this is correct: capabilities only have to stay equal, their lists have no order, and a
+ * backend may add any field to its diagnostics (CORE-008).
  */
 
 import { defineSubject } from "@engenho/conformance";

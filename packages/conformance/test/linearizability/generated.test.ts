@@ -1,4 +1,7 @@
-/** Tests the checker on thousands of generated histories: legal ones, planted violations, an oracle, and large ones. */
+/**
+ * Tests the checker on thousands of generated histories: legal ones, planted violations, an oracle,
+ * and large ones.
+ */
 
 import { describe, expect, test } from "vitest";
 import { checkLinearizability } from "../../src/checkers/linearizability/check-linearizability.ts";
@@ -82,7 +85,8 @@ test("the verdict matches the oracle's on 6,000 small histories", () => {
     counts[verdict]++;
     expect(verdict, `seed ${seed}`).toBe(hasOrder(history) ? "ok" : "illegal");
     const options = { initial: anything, maxSteps: 10_000 };
-    // The converse does not hold: a conflict constrains the initial state, which the search does not track.
+    // The converse does not hold: a conflict constrains the initial state, which the search does
+    // not track.
     const isFalseAlarm =
       searchOrder(history, options).verdict === "illegal" && hasOrder(history, true);
     expect(isFalseAlarm, `seed ${seed}, whatever was there`).toBe(false);

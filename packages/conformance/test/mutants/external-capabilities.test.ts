@@ -1,4 +1,7 @@
-/** Correct backends with fewer capabilities or more lag than usual. The external profile must accept them. */
+/**
+ * Correct backends with fewer capabilities or more lag than usual. The external profile must accept
+ * them.
+ */
 
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { requirements } from "../../src/index.ts";

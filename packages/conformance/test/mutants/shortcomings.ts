@@ -3,7 +3,9 @@
 import { type Requirement, runSuite, type Subject } from "../../src/index.ts";
 import { expect } from "vitest";
 
-/** Returns the requirements that it does not pass, with their messages. Fails if hardly any apply. */
+/**
+ * Returns the requirements that it does not pass, with their messages. Fails if hardly any apply.
+ */
 export async function shortcomings(
   subject: Subject,
   suite: readonly Requirement[],

@@ -37,7 +37,10 @@ const counts = ({ backend }: CheckContext): void => {
 };
 const passing = Array.from({ length: 19 }, (_, index) => requirement(`P-${index}`, () => {}));
 
-/** The faults of a mutant that T-1 checks in this way, in a suite with 19 other requirements that it passes. */
+/**
+ * The faults of a mutant that T-1 checks in this way, in a suite with 19 other requirements that it
+ * passes.
+ */
 async function faultsOf(
   check: (context: CheckContext) => Promise<void> | void,
   parts?: Partial<Mutant>,

@@ -1,4 +1,6 @@
-/** A real browser for tests of the page: Debian's Chromium, or another one that is on this machine. */
+/**
+ * A real browser for tests of the page: Debian's Chromium, or another one that is on this machine.
+ */
 
 import { existsSync } from "node:fs";
 import { type Browser, chromium } from "playwright-core";

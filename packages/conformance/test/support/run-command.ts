@@ -15,7 +15,10 @@ export interface CommandRun {
 
 const packageDirectory = fileURLToPath(new URL("../..", import.meta.url));
 
-/** Runs `conformance` with these arguments in the package's directory, its output in pipes. `onStart` is given its process. */
+/**
+ * Runs `conformance` with these arguments in the package's directory, its output in pipes.
+ * `onStart` is given its process.
+ */
 export async function runCommand(
   args: readonly string[],
   environment: Readonly<Record<string, string>> = {},

@@ -1,4 +1,6 @@
-/** Tests the watch checker on thousands of generated histories, with and without planted violations. */
+/**
+ * Tests the watch checker on thousands of generated histories, with and without planted violations.
+ */
 
 import { describe, expect, test } from "vitest";
 import { checkWatches } from "../../src/checkers/watches/check-watches.ts";

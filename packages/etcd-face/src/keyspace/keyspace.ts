@@ -148,7 +148,9 @@ export class Keyspace {
     this.#startedEmpty = false;
   }
 
-  /** Compacts the oldest changes if the history is too large. It frees a quarter, so it rarely runs. */
+  /**
+   * Compacts the oldest changes if the history is too large. It frees a quarter, so it rarely runs.
+   */
   limitHistory(maxBytes: number): void {
     if (this.#historyBytes <= maxBytes) return;
     let excess = this.#historyBytes - maxBytes * 0.75;

@@ -43,7 +43,10 @@ export class Publisher {
     return turn;
   }
 
-  /** Reports that a write is stored. Resolves to true once it is published, or to false if it was overtaken. */
+  /**
+   * Reports that a write is stored. Resolves to true once it is published, or to false if it was
+   * overtaken.
+   */
   finish(turn: Turn): Promise<boolean> {
     return new Promise((resolve) => {
       if (turn.state === "dropped") {

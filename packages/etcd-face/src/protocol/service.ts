@@ -25,7 +25,9 @@ import { type Send, WatchCall, type WatcherCount } from "./watch-call.ts";
 /** The bytes before each gRPC message: a flag for compression, and the length. */
 export const framePrefixBytes = 5;
 
-/** Answers a request. The first {@link framePrefixBytes} of the response are left for the transport. */
+/**
+ * Answers a request. The first {@link framePrefixBytes} of the response are left for the transport.
+ */
 export type UnaryHandler = (request: Uint8Array) => Buffer | Promise<Buffer>;
 
 /** kube-apiserver serves consistent lists from its cache only with etcd 3.5.13 or later. */
@@ -122,7 +124,10 @@ export class Service {
     return (await answerTxn(this.#engine, { compare: [], success, failure: [] })).responses?.[0];
   }
 
-  /** A restart or the memory limit may have compacted further. The caller then has what it asked for. */
+  /**
+   * A restart or the memory limit may have compacted further. The caller then has what it asked
+   * for.
+   */
   #compact(revision: number): void {
     const { keyspace } = this.#engine;
     if (revision <= this.#requestedCompaction) throw etcdError("compacted");

@@ -1,4 +1,7 @@
-/** One Watch call. Each of its watchers is a position in the shared log, so a slow client needs no buffer. */
+/**
+ * One Watch call. Each of its watchers is a position in the shared log, so a slow client needs no
+ * buffer.
+ */
 
 import type { Draft } from "@engenho/sdk/internal";
 import { type Keyspace, unlessDeleted } from "../keyspace/keyspace.ts";

@@ -15,7 +15,10 @@ export function withPrefix(encoded: Buffer): Buffer {
 
 /** Splits the chunks of a stream into messages. */
 export class FrameReader {
-  /** An incomplete prefix or message. It is a copy, because each chunk keeps a whole read buffer alive. */
+  /**
+   * An incomplete prefix or message. It is a copy, because each chunk keeps a whole read buffer
+   * alive.
+   */
   #partial: Buffer | undefined;
   #filled = 0;
   #isInMessage = false;

@@ -26,7 +26,9 @@ export const streamWindowBytes: number = 256 * 1024;
 
 const maxOpenCalls = 16_384;
 
-/** The limits for requests that wait for the store. They count even after their client has given up. */
+/**
+ * The limits for requests that wait for the store. They count even after their client has given up.
+ */
 const maxWaitingCalls = 4_096;
 const maxWaitingBytes = 128 * 2 ** 20;
 

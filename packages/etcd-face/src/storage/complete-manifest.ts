@@ -1,6 +1,7 @@
 /**
- * kube-apiserver sets some fields only when it creates an object, and never repairs them. A manifest
- * that another program stored gets them here, with the values that the simulated API shows.
+ * kube-apiserver sets some fields only when it creates an object, and never repairs them. A
+ * manifest that another program stored gets them here, with the values that the simulated API
+ * shows.
  */
 
 import { DecimalNumber, type ManifestValue, type ResourceRef } from "@engenho/sdk";

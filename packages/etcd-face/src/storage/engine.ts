@@ -23,7 +23,10 @@ import { StalledKinds } from "./stalled-kinds.ts";
 import { StateRecord } from "./state-record.ts";
 import { encodeKey } from "./stored-key.ts";
 
-/** How long finished writes wait for an unfinished one, and for one whose kind is known to be stalled. */
+/**
+ * How long finished writes wait for an unfinished one, and for one whose kind is known to be
+ * stalled.
+ */
 const maxWaitMs = 1_000;
 const stalledWaitMs = 5;
 
@@ -33,7 +36,10 @@ const keyOverhead = 2_048;
 /** The new content of a key. Undefined deletes it. */
 export type Content = { readonly value: Uint8Array; readonly lease: number } | undefined;
 
-/** Another program had changed the key. Its change is published now, so the caller should decide again. */
+/**
+ * Another program had changed the key. Its change is published now, so the caller should decide
+ * again.
+ */
 export class OutdatedError extends RpcError {
   constructor() {
     super("Unavailable", "another program keeps changing this key in the store: stop it");
@@ -81,7 +87,10 @@ export class Engine {
     for (const key of loaded.keys) this.leases.track(undefined, key);
   }
 
-  /** Takes the store over before it loads it, so that the load has all that an earlier face acknowledged. */
+  /**
+   * Takes the store over before it loads it, so that the load has all that an earlier face
+   * acknowledged.
+   */
   static async open(store: StoreBackend, options: EngineOptions): Promise<Engine> {
     const state = new StateRecord(store, options.revisionBlock, options.onLost);
     // The clock, in microseconds, covers a state record that was lost or restored from a snapshot.
@@ -231,7 +240,9 @@ export class Engine {
     this.onPublish();
   }
 
-  /** No client has seen the write, so it is undone. Meanwhile the key can be read, but not written. */
+  /**
+   * No client has seen the write, so it is undone. Meanwhile the key can be read, but not written.
+   */
   #doubt(home: Home, cause: unknown): RpcError {
     this.#doubtful.add(home.key);
     void this.#undo(home);

@@ -85,7 +85,10 @@ export class Layout {
   readonly #byKind = new Map(builtInFolders.map((folder) => [folder.kind, folder]));
   readonly #byDefinitionKey = new Map<string, Folder>();
 
-  /** @param prefix kube-apiserver's `--etcd-prefix`, which starts with a slash and does not end in one. */
+  /**
+   * @param prefix kube-apiserver's `--etcd-prefix`, which starts with a slash and does not end in
+   *   one.
+   */
   constructor(prefix: string) {
     this.#prefix = toKey(`${prefix}/`);
     this.#definitionsPrefix = `${this.#prefix}${definitionsPath}/`;

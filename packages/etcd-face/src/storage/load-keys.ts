@@ -16,7 +16,10 @@ const systemNamespaces = new Set(["default", "kube-node-lease", "kube-public", "
 
 const withoutCopies: ListOptions & { readonly [sharesBytes]: true } = { [sharesBytes]: true };
 
-/** The kinds that can hold keys. Definitions come first, because they say where their objects' keys are. */
+/**
+ * The kinds that can hold keys. Definitions come first, because they say where their objects' keys
+ * are.
+ */
 export async function kindsToRead(store: StoreBackend): Promise<readonly string[]> {
   const kinds = (await store.kinds?.()) ?? [];
   const others = kinds.filter((kind) => kind !== definitionKind && kind !== etcdRecordKinds.state);

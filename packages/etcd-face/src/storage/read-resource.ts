@@ -25,7 +25,8 @@ export interface FoundKey extends KeyValue {
   readonly isAdopted: boolean;
   /**
    * The format to declare when the key is written. It is needed if the reference has another scope
-   * than the object, because the SDK would then not recognize the value as that resource's manifest.
+   * than the object, because the SDK would then not recognize the value as that resource's
+   * manifest.
    */
   readonly format: Envelope["format"];
 }

@@ -39,7 +39,8 @@ export class Sender {
    * Makes the store hold the published version again, after a write that may have happened. Reading
    * is not enough: a read may come from a stale cache, which the SDK corrects only before a write.
    *
-   * @param confirmOwner Runs between the read and the conditional write, so that no write of a newer face is undone.
+   * @param confirmOwner Runs between the read and the conditional write, so that no write of a
+   *   newer face is undone.
    */
   async undo(
     home: Home,

@@ -55,7 +55,10 @@ export class StateRecord {
     return this.#store.capabilities.sharing === "shared";
   }
 
-  /** Names this face as the owner. Returns a revision that is at least `floor`, and that no earlier face has used. */
+  /**
+   * Names this face as the owner. Returns a revision that is at least `floor`, and that no earlier
+   * face has used.
+   */
   async takeOver(floor: number): Promise<number> {
     for (let attempt = 1; ; attempt++) {
       let found: Resource | undefined;

@@ -12,7 +12,8 @@ const memberName = "etcd";
 /**
  * Returns the envelope, and the version with its value as a view of the envelope.
  *
- * @param format Usually omitted: the SDK detects JSON when a reader asks, so a write parses nothing.
+ * @param format Usually omitted: the SDK detects JSON when a reader asks, so a write parses
+ *   nothing.
  */
 export function encodeKey(
   ref: ResourceRef,

@@ -112,7 +112,10 @@ export class ClusterBuilder {
     return declaration;
   }
 
-  /** Returns a running cluster. If validation fails, it closes the backend and rejects with the error of {@link build}. */
+  /**
+   * Returns a running cluster. If validation fails, it closes the backend and rejects with the
+   * error of {@link build}.
+   */
   async start(): Promise<Cluster> {
     const backend = this.#backend ?? (await createInMemoryBackend());
     try {

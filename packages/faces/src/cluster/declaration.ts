@@ -12,7 +12,10 @@ export interface Topology {
   readonly minNodes: number;
 }
 
-/** The topologies of the Rust implementation. Only `quorum3M` and `cluster3MNW` guarantee three voters. */
+/**
+ * The topologies of the Rust implementation. Only `quorum3M` and `cluster3MNW` guarantee three
+ * voters.
+ */
 export const topologies: Readonly<
   Record<"solo" | "pair" | "quorum3M" | "cluster3MNW" | "meshAllPeers" | "phalanx", Topology>
 > = {

@@ -66,7 +66,10 @@ export const faces = {
   }),
 };
 
-/** A typical resource of each face. The check uses capabilities rather than backend names, so mixes and third-party backends qualify. */
+/**
+ * A typical resource of each face. The check uses capabilities rather than backend names, so mixes
+ * and third-party backends qualify.
+ */
 const typical: Readonly<Record<FaceKind["protocol"], readonly [kind: string, ResourceFormat]>> = {
   kubernetes: ["ConfigMap", "json"],
   nomad: ["Job", "hcl"],
@@ -75,7 +78,10 @@ const typical: Readonly<Record<FaceKind["protocol"], readonly [kind: string, Res
   "bare-metal-supervisor": ["Pod", "yaml"],
 };
 
-/** @throws BackendError `face_backend_mismatch` if the backend cannot hold the face's typical resource. */
+/**
+ * @throws BackendError `face_backend_mismatch` if the backend cannot hold the face's typical
+ *   resource.
+ */
 export function checkBackend(
   { name, kind: { protocol } }: FaceDeclaration,
   backend: StoreBackend,

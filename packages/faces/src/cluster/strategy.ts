@@ -3,7 +3,8 @@
 import { faceError } from "../face-error.ts";
 
 /**
- * Plain data with the field names of the Rust implementation. It is only validated and reported. The backend does the actual replication.
+ * Plain data with the field names of the Rust implementation. It is only validated and reported.
+ * The backend does the actual replication.
  */
 export interface Strategy {
   /** Appears in ids and health. */
@@ -50,7 +51,10 @@ export const prescribedHomelab: Strategy = {
   reconciliation: { millis: 500 },
 };
 
-/** @throws BackendError for the first check that fails, or TypeError for a value that is not a whole number. */
+/**
+ * @throws BackendError for the first check that fails, or TypeError for a value that is not a whole
+ *   number.
+ */
 export function checkStrategy({ consensus, membership, reconciliation }: Strategy): void {
   const cadence = wholeNumber("reconciliation.millis", reconciliation.millis);
   const detector = wholeNumber(

@@ -13,7 +13,10 @@ export type RoutingPolicy =
       readonly policy: "namespace" | "namespace-prefix";
       /** The member of each namespace or prefix. */
       readonly map: Readonly<Record<string, number>>;
-      /** The member for everything else, including cluster-scoped resources. Without it they are rejected with `no_route`. */
+      /**
+       * The member for everything else, including cluster-scoped resources. Without it they are
+       * rejected with `no_route`.
+       */
       readonly defaultMember?: number;
     };
 

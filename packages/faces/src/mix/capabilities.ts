@@ -71,8 +71,9 @@ function restoreOf(modes: readonly Capabilities["restore"][]): Capabilities["res
 }
 
 /**
- * How much of the mix can be read at a single point in time. The mix pauses its own writes while it reads several parts, so one
- * part with external writers is fine: the others do not change meanwhile. Two such parts have no common point in time.
+ * How much of the mix can be read at a single point in time. The mix pauses its own writes while it
+ * reads several parts, so one part with external writers is fine: the others do not change
+ * meanwhile. Two such parts have no common point in time.
  */
 function readConsistency(routing: Routing, kinds: Capabilities["kinds"]): Capabilities["snapshot"] {
   const hasSeveralExternal = (parts: readonly StoreBackend[]): boolean =>
@@ -87,8 +88,9 @@ function readConsistency(routing: Routing, kinds: Capabilities["kinds"]): Capabi
 }
 
 /**
- * Commands use one default namespace for the whole mix, so that a Deployment and its ConfigMap stay together. It is the default of
- * the first part, starting with `otherwise`, that declares one and can receive resources in that namespace.
+ * Commands use one default namespace for the whole mix, so that a Deployment and its ConfigMap stay
+ * together. It is the default of the first part, starting with `otherwise`, that declares one and
+ * can receive resources in that namespace.
  */
 function commandNamespaceOf(routing: Routing): string | undefined {
   const owner = [routing.otherwise, ...routing.parts].find((part) => {

@@ -15,7 +15,10 @@ export function joinCursors({ parts, fingerprint }: CursorScope, cursors: Cursor
   return JSON.stringify([fingerprint, ...known]) as Cursor;
 }
 
-/** Returns the cursors of the needed parts, or undefined if one is missing or the cursor was made with other routes. */
+/**
+ * Returns the cursors of the needed parts, or undefined if one is missing or the cursor was made
+ * with other routes.
+ */
 export function splitCursor(
   { parts, fingerprint }: CursorScope,
   cursor: Cursor,

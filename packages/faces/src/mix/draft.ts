@@ -1,4 +1,6 @@
-/** Passes a draft to a part, as an envelope where possible, so that the body is parsed only once. */
+/**
+ * Passes a draft to a part, as an envelope where possible, so that the body is parsed only once.
+ */
 
 import type {
   ApplyResult,

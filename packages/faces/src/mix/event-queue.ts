@@ -13,7 +13,9 @@ export class EventQueue {
   #isEnded = false;
   #error: unknown;
 
-  /** The number of buffered events. Bookmarks do not count, so they never make a reader fall behind. */
+  /**
+   * The number of buffered events. Bookmarks do not count, so they never make a reader fall behind.
+   */
   get length(): number {
     return this.#events.length - this.#bookmarks;
   }
@@ -48,7 +50,9 @@ export class EventQueue {
     this.#demand.resolve();
   }
 
-  /** Resolves when the reader has emptied the queue and is waiting for more, or when the queue ends. */
+  /**
+   * Resolves when the reader has emptied the queue and is waiting for more, or when the queue ends.
+   */
   async demanded(): Promise<void> {
     while (this.#readers.length === 0 && !this.#isEnded) {
       this.#demand = Promise.withResolvers();

@@ -1,10 +1,16 @@
-/** A lock that pauses writes while several parts are read, so that the read shows a single point in time. */
+/**
+ * A lock that pauses writes while several parts are read, so that the read shows a single point in
+ * time.
+ */
 
 import { BackendError } from "@engenho/sdk";
 
 type Mode = "write" | "read" | "restore";
 
-/** A restore need not wait for earlier writes. The parts have already received them and keep them in order. */
+/**
+ * A restore need not wait for earlier writes. The parts have already received them and keep them in
+ * order.
+ */
 const waitsFor: Readonly<Record<Mode, readonly Mode[]>> = {
   write: ["read", "restore"],
   read: ["write", "restore"],
@@ -17,7 +23,9 @@ interface Waiting {
   readonly begin: () => void;
 }
 
-/** Admits any number of writes, any number of reads, or one restore at a time, in order of arrival. */
+/**
+ * Admits any number of writes, any number of reads, or one restore at a time, in order of arrival.
+ */
 export class Gate {
   readonly #active: Record<Mode, number> = { write: 0, read: 0, restore: 0 };
   readonly #waiting: Waiting[] = [];

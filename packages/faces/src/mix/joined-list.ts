@@ -16,7 +16,10 @@ import type { Placement } from "./routing.ts";
 
 type ListPart = (part: StoreBackend, options: ListOptions) => Promise<ResourceList>;
 
-/** Merges one page from each part. That is enough: the first `limit` items overall are among the first `limit` of each part. */
+/**
+ * Merges one page from each part. That is enough: the first `limit` items overall are among the
+ * first `limit` of each part.
+ */
 export async function joinLists(
   gate: Gate,
   placement: Placement,
@@ -29,7 +32,8 @@ export async function joinLists(
     const page = await list(part, given);
     const items = page.items.filter(({ ref }) => placement.partOf(ref) === part);
     if (page.more !== true || items.length > (limit ?? 0)) return { ...page, items };
-    // Resources that another client wrote to the wrong part have filled the page, so list without a limit.
+    // Resources that another client wrote to the wrong part have filled the page, so list without a
+    // limit.
     const { limit: _, ...unlimited } = given;
     return listPlaced(part, unlimited);
   };
@@ -62,7 +66,10 @@ export async function joinKinds(
   );
 }
 
-/** Returns the kinds that the parts' systems serve, as far as they are routed to those parts. For a duplicate, the first part wins. */
+/**
+ * Returns the kinds that the parts' systems serve, as far as they are routed to those parts. For a
+ * duplicate, the first part wins.
+ */
 export async function joinApiResources(
   placement: Placement,
   options: ReadOptions,

@@ -1,4 +1,7 @@
-/** Reads several parts at a single point in time. Time limits stop one slow part from blocking writes to the others. */
+/**
+ * Reads several parts at a single point in time. Time limits stop one slow part from blocking
+ * writes to the others.
+ */
 
 import { BackendError, type ReadOptions, type StoreBackend } from "@engenho/sdk";
 import type { Gate } from "./gate.ts";
@@ -7,7 +10,10 @@ import { unlessAborted } from "./waiting.ts";
 /** How long a read waits for earlier writes. Later writes are blocked meanwhile. */
 const waitTimeoutMs = 10_000;
 
-/** How long the parts may take to answer. It exceeds the SDK's own time limit, because a part's own error is more specific. */
+/**
+ * How long the parts may take to answer. It exceeds the SDK's own time limit, because a part's own
+ * error is more specific.
+ */
 const readTimeoutMs = 30_000;
 
 /** Reads one part. The signal in `options` combines the caller's signal with the time limit. */
@@ -16,7 +22,10 @@ type ReadPart<T> = (part: StoreBackend, options: ReadOptions) => Promise<T>;
 /** Each part with its result. */
 type Answers<T> = readonly (readonly [StoreBackend, T])[];
 
-/** @throws BackendError `timeout` if earlier writes or a part take too long. The lock is released in that case. */
+/**
+ * @throws BackendError `timeout` if earlier writes or a part take too long. The lock is released in
+ *   that case.
+ */
 export async function readParts<T>(
   gate: Gate,
   parts: readonly StoreBackend[],

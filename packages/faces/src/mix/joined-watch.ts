@@ -22,7 +22,10 @@ export interface WatchedParts {
   isPlaced(ref: ResourceRef, part: StoreBackend): boolean;
   /** Combines the parts' cursors into one. */
   joined(cursors: Cursors): Cursor;
-  /** Resolves when no restore is running. A restore resets the parts one by one, but the reader must see only one reset. */
+  /**
+   * Resolves when no restore is running. A restore resets the parts one by one, but the reader must
+   * see only one reset.
+   */
   restored(): Promise<unknown>;
   /** The error to report when a part ends its watch, or undefined if the end was expected. */
   ended(part: StoreBackend): Error | undefined;
@@ -44,7 +47,10 @@ interface Source {
   isCaughtUp: boolean;
 }
 
-/** Emits the parts' initial states merged in list order, then one bookmark, then the changes of all parts. */
+/**
+ * Emits the parts' initial states merged in list order, then one bookmark, then the changes of all
+ * parts.
+ */
 export class JoinedWatch implements Watch {
   readonly #parts: WatchedParts;
   readonly #queue: EventQueue = new EventQueue();
@@ -112,8 +118,9 @@ export class JoinedWatch implements Watch {
   }
 
   /**
-   * Merges the events that precede each part's first bookmark, at the reader's pace. Each part emits them in list order, so the
-   * result is in list order too. Resolves to false if the watch ended or restarted in the meantime.
+   * Merges the events that precede each part's first bookmark, at the reader's pace. Each part
+   * emits them in list order, so the result is in list order too. Resolves to false if the watch
+   * ended or restarted in the meantime.
    */
   async #catchUp(sources: readonly Source[]): Promise<boolean> {
     for (;;) {
@@ -137,7 +144,8 @@ export class JoinedWatch implements Watch {
   async #followLive(source: Source): Promise<void> {
     for (;;) {
       const event = await this.#next(source);
-      // Another part may have been reset since `#next` checked. An event from before the reset must not follow it.
+      // Another part may have been reset since `#next` checked. An event from before the reset must
+      // not follow it.
       if (event === undefined || !this.#sources.includes(source)) return;
       const { bufferLimit } = this.#parts;
       if (event.type !== "bookmark" && !this.#parts.isPlaced(event.resource.ref, source.part))
@@ -151,7 +159,10 @@ export class JoinedWatch implements Watch {
     }
   }
 
-  /** Returns a part's next event, or undefined if the watch ended or restarted. A reset of any part restarts it. */
+  /**
+   * Returns a part's next event, or undefined if the watch ended or restarted. A reset of any part
+   * restarts it.
+   */
   async #next(
     source: Source,
   ): Promise<Exclude<WatchEvent, { readonly type: "reset" }> | undefined> {

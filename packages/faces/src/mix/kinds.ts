@@ -1,4 +1,6 @@
-/** Works out which kinds a mix holds, and the limits of each, from the capabilities of its parts. */
+/**
+ * Works out which kinds a mix holds, and the limits of each, from the capabilities of its parts.
+ */
 
 import {
   type Capabilities,
@@ -53,7 +55,10 @@ export function formatsOf(backend: StoreBackend, kind: string): readonly Resourc
   return entryOf(backend, kind)?.formats ?? backend.capabilities.formats;
 }
 
-/** Combines the entries of the parts that can store the kind. Returns undefined if one of them does not hold it. */
+/**
+ * Combines the entries of the parts that can store the kind. Returns undefined if one of them does
+ * not hold it.
+ */
 function domainOf(routing: Routing, kind: string, settings: MixSettings): KindDomain | undefined {
   const candidates = routing.partsOf(kind);
   if (candidates.some((part) => entryOf(part, kind) === undefined)) return undefined;
@@ -93,8 +98,9 @@ function scopeOf(parts: readonly StoreBackend[], kind: string): KindDomain["scop
 }
 
 /**
- * The mix fills in the default namespace before routing, so the part that the namespace leads to must store the resource there
- * too. If the parts' defaults differ, the first one for which that holds is used, starting with the mix's own.
+ * The mix fills in the default namespace before routing, so the part that the namespace leads to
+ * must store the resource there too. If the parts' defaults differ, the first one for which that
+ * holds is used, starting with the mix's own.
  */
 function defaultNamespaceOf(
   routing: Routing,
@@ -116,7 +122,10 @@ function defaultNamespaceOf(
   });
 }
 
-/** Passes on who manages the kind's objects, with an exception for each namespace in which that differs. */
+/**
+ * Passes on who manages the kind's objects, with an exception for each namespace in which that
+ * differs.
+ */
 function managementOf(
   routing: Routing,
   kind: string,

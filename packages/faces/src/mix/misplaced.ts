@@ -1,4 +1,7 @@
-/** Finds and moves resources that are stored in the wrong part, which happens when the routes change. */
+/**
+ * Finds and moves resources that are stored in the wrong part, which happens when the routes
+ * change.
+ */
 
 import {
   BackendError,
@@ -26,7 +29,10 @@ interface Misplaced {
   readonly ref: ResourceRef;
   readonly envelope: Uint8Array;
   readonly from: StoreBackend;
-  /** The reference that the mix uses. It differs if the resource was stored before a default namespace was set. */
+  /**
+   * The reference that the mix uses. It differs if the resource was stored before a default
+   * namespace was set.
+   */
   readonly full: ResourceRef;
   readonly to: StoreBackend;
 }
@@ -34,7 +40,10 @@ interface Misplaced {
 /** How many resources an error message lists. */
 const maxListed = 10;
 
-/** @throws BackendError `conflict` that lists the misplaced resources, or those that the mix cannot hold. */
+/**
+ * @throws BackendError `conflict` that lists the misplaced resources, or those that the mix cannot
+ *   hold.
+ */
 export async function refuseMisplaced(placement: Placement, domain: Domain): Promise<void> {
   const found = await findMisplaced(placement, domain);
   if (found.length === 0) return;
@@ -51,9 +60,11 @@ export async function refuseMisplaced(placement: Placement, domain: Domain): Pro
 }
 
 /**
- * Moves each misplaced resource to its part. An interrupted move leaves a copy in both parts, and the next call completes it.
+ * Moves each misplaced resource to its part. An interrupted move leaves a copy in both parts, and
+ * the next call completes it.
  *
- * @throws BackendError `conflict` if the target has different content, another client writes the resource, or the mix cannot hold it.
+ * @throws BackendError `conflict` if the target has different content, another client writes the
+ *   resource, or the mix cannot hold it.
  */
 export async function moveMisplaced(placement: Placement, domain: Domain): Promise<void> {
   const keyOf = ({ from, ref }: Misplaced): string =>
@@ -70,14 +81,18 @@ export async function moveMisplaced(placement: Placement, domain: Domain): Promi
     if (here !== undefined) revisions.set(keyOf(one), here.revision);
   }
   if (revisions.size === 0) return;
-  // Read the content after the revisions. A concurrent write then fails the conditional delete instead of being lost.
+  // Read the content after the revisions. A concurrent write then fails the conditional delete
+  // instead of being lost.
   for (const one of await findMisplaced(placement, domain)) {
     const revision = revisions.get(keyOf(one));
     if (revision !== undefined) await move(one, revision);
   }
 }
 
-/** A move ends with a delete. In a system that manages its objects, that can delete other objects too. */
+/**
+ * A move ends with a delete. In a system that manages its objects, that can delete other objects
+ * too.
+ */
 async function refuseCascade(part: StoreBackend, removing: readonly ResourceRef[]): Promise<void> {
   const container = removing.find(
     ({ kind }) =>
@@ -139,14 +154,18 @@ async function move(
     there.revision === revision &&
     isSameReference
   ) {
-    // Two addresses of one server look like an interrupted move, and the delete would remove the only copy.
+    // Two addresses of one server look like an interrupted move, and the delete would remove the
+    // only copy.
     const reason = `${formatReference(ref)} has the same revision in ${from.name} and ${to.name}: if they are one store, open it once; if not, delete it from the first`;
     throw new BackendError("conflict", reason, { verb: "open", ref });
   }
   await from.delete(ref, precondition(from, ref, "delete", revision));
 }
 
-/** Makes a write conditional if the part supports that, so that it cannot overwrite a concurrent change. */
+/**
+ * Makes a write conditional if the part supports that, so that it cannot overwrite a concurrent
+ * change.
+ */
 function precondition(
   part: StoreBackend,
   { kind }: ResourceRef,
@@ -157,7 +176,10 @@ function precondition(
   return preconditions.includes(write) ? { ifRevision } : {};
 }
 
-/** Gets exactly this reference. The part may fill in its own default namespace, which would be a different resource. */
+/**
+ * Gets exactly this reference. The part may fill in its own default namespace, which would be a
+ * different resource.
+ */
 async function find(
   part: StoreBackend,
   ref: ResourceRef,
@@ -172,7 +194,10 @@ async function find(
   }
 }
 
-/** @throws BackendError `conflict` for resources that the mix cannot hold. It would hide them, and a restore would delete them. */
+/**
+ * @throws BackendError `conflict` for resources that the mix cannot hold. It would hide them, and a
+ *   restore would delete them.
+ */
 async function findMisplaced(placement: Placement, domain: Domain): Promise<readonly Misplaced[]> {
   const found: Misplaced[] = [];
   const hidden: string[] = [];
@@ -200,7 +225,10 @@ function list(items: readonly string[]): string {
   return `${items.slice(0, maxListed).join(", ")}${more}`;
 }
 
-/** A part with a corrupt entry or an unreadable kind cannot take a snapshot. The mix must still open, so that it can be repaired. */
+/**
+ * A part with a corrupt entry or an unreadable kind cannot take a snapshot. The mix must still
+ * open, so that it can be repaired.
+ */
 async function contentOf(part: StoreBackend): Promise<ReturnType<typeof decodeSnapshot>> {
   try {
     return decodeSnapshot(await part.snapshot());

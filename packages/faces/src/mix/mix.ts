@@ -15,20 +15,27 @@ export interface MixOptions {
   readonly routes: readonly Route[];
   /** Stores everything that no route matches. */
   readonly otherwise: StoreBackend;
-  /** What to do with resources that are in the wrong part when the mix opens: fail, or move them. Default: `refuse`. */
+  /**
+   * What to do with resources that are in the wrong part when the mix opens: fail, or move them.
+   * Default: `refuse`.
+   */
   readonly misplaced?: "refuse" | "move";
-  /** The namespace for namespaced Kubernetes kinds that name none. Use the same value as for the parts. Default: none. */
+  /**
+   * The namespace for namespaced Kubernetes kinds that name none. Use the same value as for the
+   * parts. Default: none.
+   */
   readonly defaultNamespace?: string;
   /** Formats in addition to yaml, json, hcl and native. Use the same adapters as for the parts. */
   readonly adapters?: readonly FormatAdapter[];
 }
 
 /**
- * Returns a store that routes each resource to a backend (a "part") by its kind and namespace. The mix owns the parts: it closes
- * them, even if it fails to open. Write to them only through the mix.
+ * Returns a store that routes each resource to a backend (a "part") by its kind and namespace. The
+ * mix owns the parts: it closes them, even if it fails to open. Write to them only through the mix.
  *
  * @throws TypeError for an unreachable route, or parts whose capabilities contradict each other.
- * @throws BackendError `conflict` for a stored resource that is in the wrong part, or of a kind that the mix cannot hold.
+ * @throws BackendError `conflict` for a stored resource that is in the wrong part, or of a kind
+ *   that the mix cannot hold.
  *
  * @example
  * const store = await mix({

@@ -11,7 +11,10 @@ interface ErrorContext {
   readonly isOpen: boolean;
 }
 
-/** Converts an error from a part, or from the mix itself, into the error that callers of the mix receive. */
+/**
+ * Converts an error from a part, or from the mix itself, into the error that callers of the mix
+ * receive.
+ */
 export function reportError(
   error: unknown,
   { backend, verb, ref, isOpen }: ErrorContext,
@@ -25,7 +28,8 @@ export function reportError(
   const subject = known.ref === undefined ? "" : ` ${formatReference(known.ref)}`;
   // A part's message already contains its name, the verb and the reference.
   const reason = known.backend === undefined ? `${verb}${subject}: ${known.reason}` : known.reason;
-  // The temporary store that validates a restore has the mix's name, so its messages already have the prefix.
+  // The temporary store that validates a restore has the mix's name, so its messages already have
+  // the prefix.
   const text = known.backend === backend ? reason : `${backend}: ${reason}`;
   return new BackendError(isLost ? "unavailable" : known.code, text, {
     backend,

@@ -25,7 +25,10 @@ interface MixLimits {
   readonly defaultNamespace?: string | undefined;
 }
 
-/** Validates every entry before any part is written, by restoring into a temporary in-memory store with the same limits. */
+/**
+ * Validates every entry before any part is written, by restoring into a temporary in-memory store
+ * with the same limits.
+ */
 export async function checkedEntries(
   snapshot: Uint8Array,
   { name, capabilities, adapters, defaultNamespace }: MixLimits,
@@ -42,7 +45,10 @@ export async function checkedEntries(
   return decodeSnapshot(await scratch.snapshot());
 }
 
-/** Restores one part after another and stops at the first failure, so the later parts stay unchanged. */
+/**
+ * Restores one part after another and stops at the first failure, so the later parts stay
+ * unchanged.
+ */
 export async function restoreParts(
   placement: Placement,
   entries: readonly SnapshotEntry[],
@@ -110,7 +116,10 @@ export async function keptByParts(
   return (await Promise.all(answers)).flat();
 }
 
-/** A part with a fixed list of kinds validates manifests and is the most likely to fail, so it goes first. */
+/**
+ * A part with a fixed list of kinds validates manifests and is the most likely to fail, so it goes
+ * first.
+ */
 function inRestoreOrder(parts: readonly StoreBackend[]): readonly StoreBackend[] {
   const acceptsAny = ({ capabilities }: StoreBackend): boolean => capabilities.kinds === "any";
   return parts.toSorted((a, b) => Number(acceptsAny(a)) - Number(acceptsAny(b)));

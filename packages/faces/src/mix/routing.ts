@@ -5,9 +5,15 @@ import type { ResourceRef, StoreBackend } from "@engenho/sdk";
 
 /** Sends some kinds or namespaces to one backend. */
 export interface Route {
-  /** Kinds as references spell them: `Job`, or `Widget.example.com` for a custom resource. Default: every kind. */
+  /**
+   * Kinds as references spell them: `Job`, or `Widget.example.com` for a custom resource. Default:
+   * every kind.
+   */
   readonly kinds?: readonly string[];
-  /** Exact namespace names. Cluster-scoped resources never match them. Default: all namespaces and cluster-scoped resources. */
+  /**
+   * Exact namespace names. Cluster-scoped resources never match them. Default: all namespaces and
+   * cluster-scoped resources.
+   */
   readonly namespaces?: readonly string[];
   /** The backend that stores the matching resources. */
   readonly backend: StoreBackend;

@@ -3,7 +3,10 @@
 import type { KindDomain, StoreBackend } from "@engenho/sdk";
 import type { Routing } from "./routing.ts";
 
-/** Returns one line, with the fix, for each kind that a part receives without all the kinds that it `uses`. */
+/**
+ * Returns one line, with the fix, for each kind that a part receives without all the kinds that it
+ * `uses`.
+ */
 export function separatedKinds(routing: Routing): readonly string[] {
   return routing.parts.flatMap((part) => {
     const { kinds } = part.capabilities;

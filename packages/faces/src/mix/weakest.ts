@@ -1,6 +1,8 @@
 /** Helpers that reduce the capabilities of several parts to what they have in common. */
 
-/** Returns the weakest declared value. `order` lists the possible values from weakest to strongest. */
+/**
+ * Returns the weakest declared value. `order` lists the possible values from weakest to strongest.
+ */
 export function weakest<const T extends string>(order: readonly T[], declared: readonly T[]): T {
   return order.find((value) => declared.includes(value)) as T;
 }

@@ -8,7 +8,9 @@ export type Management = "objects" | "status" | undefined;
 
 /** Identifies an object within its kind. */
 export interface ObjectKey {
-  /** `default` if a namespaced resource is stored without one; undefined for a cluster-scoped kind. */
+  /**
+   * `default` if a namespaced resource is stored without one; undefined for a cluster-scoped kind.
+   */
   readonly namespace: string | undefined;
   readonly name: string;
 }
@@ -21,7 +23,10 @@ export interface CachedObject extends ObjectKey {
   readonly stored: JsonObject;
   /** Undefined for an object that has not been written, as in a dry run. */
   readonly resourceVersion: bigint | undefined;
-  /** The resourceVersion at which the manifest last changed. A new live view changes only `resourceVersion`. */
+  /**
+   * The resourceVersion at which the manifest last changed. A new live view changes only
+   * `resourceVersion`.
+   */
   readonly manifestVersion?: bigint | undefined;
   readonly management?: Management;
   /** The system's own view of a managed object, once it has been read. */

@@ -25,7 +25,8 @@ export class ChangeLog {
     while (this.#changes.length > keptChanges || this.#bytes > keptBytes) {
       const half = Math.floor(this.#changes.length / 2);
       const last = this.#changes[half - 1];
-      // Keep every change at the newest position: lists report it, and its writer may still be waiting for it.
+      // Keep every change at the newest position: lists report it, and its writer may still be
+      // waiting for it.
       if (last === undefined || last.position === change.position) return;
       for (const { bytes } of this.#changes.splice(0, half)) this.#bytes -= bytes;
       this.#oldest = last.position + 1n;
@@ -42,8 +43,9 @@ export class ChangeLog {
   }
 
   /**
-   * Returns the changes after a position, or undefined if some are unknown. If several changes share
-   * that position, as after a restore, the client may have received only some, so all are repeated.
+   * Returns the changes after a position, or undefined if some are unknown. If several changes
+   * share that position, as after a restore, the client may have received only some, so all are
+   * repeated.
    */
   since(position: bigint): readonly Change[] | undefined {
     if (position < this.#oldest) return undefined;

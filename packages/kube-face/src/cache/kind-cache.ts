@@ -24,7 +24,10 @@ import { KindFeed } from "./kind-feed.ts";
 import { LivePoller } from "./live-poller.ts";
 import { UnreadableEntries } from "./unreadable-entries.ts";
 
-/** How long a write waits for its watch event. After that the response is still correct, but reads may lag. */
+/**
+ * How long a write waits for its watch event. After that the response is still correct, but reads
+ * may lag.
+ */
 const eventMs = 5_000;
 /** The number of concurrent `live()` calls in one refresh. */
 const liveConcurrency = 16;
@@ -54,8 +57,8 @@ export class KindCache {
   readonly #sizes = new WeakMap<JsonObject, number>();
   readonly #listeners = new Set<(change: Change) => void>();
   /**
-   * The store's position, if it has positions. Otherwise a counter that starts at the time in microseconds, so that a later
-   * run never repeats the resourceVersions of an earlier one.
+   * The store's position, if it has positions. Otherwise a counter that starts at the time in
+   * microseconds, so that a later run never repeats the resourceVersions of an earlier one.
    */
   #latest = BigInt(Date.now()) * 1_000n;
   /** The last state that was listed. The pages of a list share it. */
@@ -97,7 +100,10 @@ export class KindCache {
     await this.#feed?.ready();
   }
 
-  /** Resolves when the cache has every change that a read of the store would show now. @throws BackendError */
+  /**
+   * Resolves when the cache has every change that a read of the store would show now.
+   * @throws BackendError
+   */
   async catchUp(): Promise<void> {
     await this.#feed?.catchUp();
   }
@@ -120,12 +126,17 @@ export class KindCache {
     return this.#objects.values();
   }
 
-  /** Returns the changes after a resourceVersion, or undefined if it is too old or in the future. */
+  /**
+   * Returns the changes after a resourceVersion, or undefined if it is too old or in the future.
+   */
   changesSince(resourceVersion: bigint): readonly Change[] | undefined {
     return resourceVersion > this.#latest ? undefined : this.#log?.since(resourceVersion);
   }
 
-  /** Returns the objects as they were at a resourceVersion, in list order, or undefined if it is too old or in the future. */
+  /**
+   * Returns the objects as they were at a resourceVersion, in list order, or undefined if it is too
+   * old or in the future.
+   */
   stateAt(resourceVersion: bigint): readonly CachedObject[] | undefined {
     if (this.#sorted?.resourceVersion === resourceVersion) return this.#sorted.objects;
     // Writes of other kinds move the position too, and must not make a large kind sort again.
@@ -144,7 +155,10 @@ export class KindCache {
     return objects;
   }
 
-  /** Like {@link stateAt}, but asks the store for a state from before this cache's history. @throws BackendError */
+  /**
+   * Like {@link stateAt}, but asks the store for a state from before this cache's history.
+   * @throws BackendError
+   */
   async loadStateAt(resourceVersion: bigint): Promise<readonly CachedObject[] | undefined> {
     const known = this.stateAt(resourceVersion);
     if (known !== undefined || this.#store === undefined || !this.hasPositions) return known;
@@ -166,8 +180,8 @@ export class KindCache {
   }
 
   /**
-   * Reads the system's current view of the managed objects among these. A view that differs from the cached one becomes a
-   * change, which watches receive.
+   * Reads the system's current view of the managed objects among these. A view that differs from
+   * the cached one becomes a change, which watches receive.
    *
    * @throws BackendError
    */
@@ -191,7 +205,10 @@ export class KindCache {
     return this.#poller.add(isInScope);
   }
 
-  /** Waits until the cache has seen a write that the store acknowledged. Returns undefined if the event is overdue. */
+  /**
+   * Waits until the cache has seen a write that the store acknowledged. Returns undefined if the
+   * event is overdue.
+   */
   async waitFor(
     type: "applied" | "deleted",
     key: ObjectKey,
@@ -205,7 +222,8 @@ export class KindCache {
         ? changeType === "DELETED" && before?.revision === revision
         : changeType !== "DELETED" && object.revision === revision);
     const { promise, resolve } = Promise.withResolvers<CachedObject | undefined>();
-    // The event normally comes right after the acknowledgement. Searching the log first would scan all of it each time.
+    // The event normally comes right after the acknowledgement. Searching the log first would scan
+    // all of it each time.
     const unsubscribe = this.listen((change) => {
       if (matches(change)) resolve(change.object);
     });
@@ -283,7 +301,9 @@ export class KindCache {
     };
   }
 
-  /** Falls back to the last known view if the system does not answer. The next refresh corrects it. */
+  /**
+   * Falls back to the last known view if the system does not answer. The next refresh corrects it.
+   */
   async #withLive(object: CachedObject, isDeleted: boolean): Promise<CachedObject> {
     const isKnown = isDeleted || this.get(object)?.revision === object.revision;
     const live = isKnown ? undefined : await this.#readLive(object).catch(() => undefined);
@@ -322,13 +342,15 @@ export class KindCache {
         object.resourceVersion !== undefined && object.resourceVersion !== known?.resourceVersion;
       if (known?.revision !== object.revision || hasNewPosition) this.#put(object);
     }
-    // A position that goes back means that the system was restored, and the logged changes are lost.
+    // A position that goes back means that the system was restored, and the logged changes are
+    // lost.
     if (this.#log === undefined || this.#latest < previous) this.#log = new ChangeLog(this.#latest);
     else if (position !== undefined) this.#log.addGap(previous, position);
   }
 
   #removeStored(object: CachedObject): void {
-    // Two resources share a key if one is stored in `default` and the other without a namespace. Keep the other one.
+    // Two resources share a key if one is stored in `default` and the other without a namespace.
+    // Keep the other one.
     const cached = this.get(object);
     if (cached === undefined || cached.ref.namespace !== object.ref.namespace) return;
     this.#remove(object);
@@ -375,7 +397,10 @@ function inListOrder(state: ReadonlyMap<string, CachedObject>): readonly CachedO
   return [...state].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, object]) => object);
 }
 
-/** What clients see of a system that manages only the status. A change in any other part must not become an event. */
+/**
+ * What clients see of a system that manages only the status. A change in any other part must not
+ * become an event.
+ */
 function shownPartsOf(live: JsonObject): JsonObject {
   const metadata = pick(
     objectAt(live, "metadata"),

@@ -30,7 +30,9 @@ export class KindFeed {
     () => this.#catchUpOnce(),
     (error) => BackendError.is(error) && error.retryable,
   );
-  /** Settles with the first bookmark of the current watch. Undefined after that watch has failed. */
+  /**
+   * Settles with the first bookmark of the current watch. Undefined after that watch has failed.
+   */
   #loaded: PromiseWithResolvers<void> | undefined;
   #watch: Watch | undefined;
   /** A recent point that the reader has reached. */
@@ -62,7 +64,10 @@ export class KindFeed {
     return loaded.promise;
   }
 
-  /** Resolves when the reader has every change that a read of the store would show now. @throws BackendError */
+  /**
+   * Resolves when the reader has every change that a read of the store would show now.
+   * @throws BackendError
+   */
   catchUp(): Promise<void> {
     return this.#catchUp.result();
   }

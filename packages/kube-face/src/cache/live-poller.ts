@@ -1,4 +1,7 @@
-/** Polls the live view of watched objects. A store reports changed manifests, but not a changed status. */
+/**
+ * Polls the live view of watched objects. A store reports changed manifests, but not a changed
+ * status.
+ */
 
 import type { CachedObject } from "./cached-object.ts";
 
@@ -6,7 +9,10 @@ const pollMs = 1_000;
 
 type Scope = (object: CachedObject) => boolean;
 
-/** Reads each object once a round, however many watches include it, and does nothing while there is no watch. */
+/**
+ * Reads each object once a round, however many watches include it, and does nothing while there is
+ * no watch.
+ */
 export class LivePoller {
   readonly #refresh: (isDue: Scope) => Promise<void>;
   readonly #watches = new Set<{ readonly scope: Scope }>();

@@ -1,4 +1,7 @@
-/** The entries of a kind that are no manifests, as when kube-apiserver has stored protobuf or ciphertext. */
+/**
+ * The entries of a kind that are no manifests, as when kube-apiserver has stored protobuf or
+ * ciphertext.
+ */
 
 import { referenceKey, type ResourceRef, type WatchEvent } from "@engenho/sdk";
 

@@ -1,4 +1,7 @@
-/** Makes up cluster IPs and node ports for Services. Nothing listens there, but controllers and tables expect them. */
+/**
+ * Makes up cluster IPs and node ports for Services. Nothing listens there, but controllers and
+ * tables expect them.
+ */
 
 import { derivedClusterIp, derivedNodePort } from "@engenho/sdk/internal";
 import { isObject, type Json, type JsonObject, plainText } from "../values/json.ts";

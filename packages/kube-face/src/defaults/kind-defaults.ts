@@ -1,4 +1,7 @@
-/** What kube-apiserver adds to whole objects of some kinds, in addition to the defaults of their types. */
+/**
+ * What kube-apiserver adds to whole objects of some kinds, in addition to the defaults of their
+ * types.
+ */
 
 import { defaultNames } from "../kinds/established.ts";
 import type { Kind } from "../kinds/kind.ts";
@@ -196,7 +199,10 @@ function jobDefaults(job: JsonObject): JsonObject {
   return { ...job, metadata, spec: { selector, ...spec, template } };
 }
 
-/** Finalizers that a cluster adds to volumes and claims. They are shown, but do not delay a deletion here. */
+/**
+ * Finalizers that a cluster adds to volumes and claims. They are shown, but do not delay a deletion
+ * here.
+ */
 export const volumeFinalizers: ReadonlySet<Json> = new Set([
   "kubernetes.io/pvc-protection",
   "kubernetes.io/pv-protection",

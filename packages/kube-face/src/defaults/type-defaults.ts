@@ -1,4 +1,7 @@
-/** The defaults of Kubernetes' built-in types: constants, and values that are derived from other fields. */
+/**
+ * The defaults of Kubernetes' built-in types: constants, and values that are derived from other
+ * fields.
+ */
 
 import { jsonFieldsOf } from "../schema/schema.ts";
 import { type JsonObject, omit } from "../values/json.ts";
@@ -189,7 +192,9 @@ const computed: Readonly<Record<string, Computed>> = {
   },
 };
 
-/** A container's default limit is the maximum, and its default request that limit or the minimum. */
+/**
+ * A container's default limit is the maximum, and its default request that limit or the minimum.
+ */
 function withLimits(item: JsonObject): JsonObject {
   if (item["type"] !== "Container") return item;
   const limits = { ...objectAt(item, "max"), ...objectAt(item, "default") };
@@ -208,7 +213,10 @@ function isLatest(image: string): boolean {
   return tag === undefined || tag === "latest";
 }
 
-/** Go serializes a condition's `status` even if it is empty, as it is after its manager has released it. */
+/**
+ * Go serializes a condition's `status` even if it is empty, as it is after its manager has released
+ * it.
+ */
 function isStatusCondition(type: string): boolean {
   return type.endsWith("Condition") && jsonFieldsOf(type)?.has("status") === true;
 }

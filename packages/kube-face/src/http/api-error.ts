@@ -123,8 +123,9 @@ function invalidMessage(kind: Kind, name: string, text: string): string {
 }
 
 /**
- * Converts a backend's refusal of a manifest to a 422, and returns any other error unchanged. The details name no kind:
- * kubectl would then print only their causes, and a backend gives one sentence instead.
+ * Converts a backend's refusal of a manifest to a 422, and returns any other error unchanged. The
+ * details name no kind: kubectl would then print only their causes, and a backend gives one
+ * sentence instead.
  */
 export function refusedByStore(kind: Kind, name: string, error: unknown): unknown {
   if (!BackendError.is(error, "invalid_manifest") && !BackendError.is(error, "invalid_reference"))
@@ -133,7 +134,10 @@ export function refusedByStore(kind: Kind, name: string, error: unknown): unknow
   return new ApiError(422, "Invalid", message, { storeCode: error.code });
 }
 
-/** The reason without the store's name, the verb and the reference, if the error still has the driver's own as a cause. */
+/**
+ * The reason without the store's name, the verb and the reference, if the error still has the
+ * driver's own as a cause.
+ */
 export function driverReason(error: BackendError): string {
   const { backend, code, cause, reason } = error;
   return backend !== undefined && BackendError.is(cause, code) ? driverReason(cause) : reason;

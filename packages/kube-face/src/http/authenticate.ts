@@ -8,8 +8,9 @@ import { isWebSocketWatch } from "./web-sockets.ts";
 const loopbackHost = /^(?:localhost|127\.0\.0\.1|\[::1\])(?::\d+)?$/i;
 
 /**
- * Keeps web pages from reaching the API through the user's browser. Browsers mark cross-site requests with headers. A page
- * can avoid those by DNS rebinding, but its own host name then appears in `Host`.
+ * Keeps web pages from reaching the API through the user's browser. Browsers mark cross-site
+ * requests with headers. A page can avoid those by DNS rebinding, but its own host name then
+ * appears in `Host`.
  *
  * @throws ApiError
  */
@@ -18,7 +19,8 @@ export function refuseWebPages(request: IncomingMessage, isLoopback: boolean): v
   const site = headers["sec-fetch-site"];
   const isSameSite = site === undefined || site === "none" || site === "same-origin";
   const hasExpectedHost = !isLoopback || loopbackHost.test(headers.host ?? "");
-  // WebSocket libraries name the server itself as the origin. No page has that one: the server has no pages.
+  // WebSocket libraries name the server itself as the origin. No page has that one: the server has
+  // no pages.
   const hasNoOtherOrigin =
     headers.origin === undefined || (isWebSocketWatch(request) && isOwnOrigin(request));
   if (hasNoOtherOrigin && isSameSite && hasExpectedHost) return;
@@ -32,7 +34,10 @@ function isOwnOrigin({ headers, socket }: IncomingMessage): boolean {
   return own !== null && URL.parse(headers.origin ?? "")?.origin === own.origin;
 }
 
-/** Compares hashes in constant time, so that timing reveals neither the token nor its length. @throws ApiError */
+/**
+ * Compares hashes in constant time, so that timing reveals neither the token nor its length.
+ * @throws ApiError
+ */
 export function checkToken({ headers }: IncomingMessage, token: string): void {
   const [, sent = ""] = /^bearer +(.*)$/i.exec(headers.authorization ?? "") ?? [];
   const hash = (text: string): Buffer => createHash("sha256").update(text).digest();

@@ -33,7 +33,9 @@ import { checkOptions } from "./write-options.ts";
 
 const permanentNamespaces = new Set(["default", "kube-system", "kube-public"]);
 
-/** The built-in kinds for which kube-apiserver responds with the deleted object instead of a Status. */
+/**
+ * The built-in kinds for which kube-apiserver responds with the deleted object instead of a Status.
+ */
 const returnedWhenDeleted = new Set([
   "CSIDriver",
   "CSINode",
@@ -140,7 +142,8 @@ async function deleteFound(
     }
   }
   const result = await deleteObject(store, kind, found, options);
-  // The definition is marked by now. If this is interrupted, the cleaner continues, at the latest after a restart.
+  // The definition is marked by now. If this is interrupted, the cleaner continues, at the latest
+  // after a restart.
   if (isBuiltIn(kind, "CustomResourceDefinition")) await cleaner.finish(kind, found);
   return result;
 }

@@ -1,4 +1,6 @@
-/** Writes the events of one watch, as fast as its client reads and without blocking other requests. */
+/**
+ * Writes the events of one watch, as fast as its client reads and without blocking other requests.
+ */
 
 import type { Writable } from "node:stream";
 import { systemClock } from "@engenho/sdk";

@@ -1,4 +1,7 @@
-/** Requests and responses as the handlers see them, whether they travel over HTTP or stay in the process. */
+/**
+ * Requests and responses as the handlers see them, whether they travel over HTTP or stay in the
+ * process.
+ */
 
 import type { Writable } from "node:stream";
 import type { Monitor } from "@engenho/sdk/internal";
@@ -52,7 +55,10 @@ export const successStatus: JsonObject = {
   status: "Success",
 };
 
-/** Reads a boolean parameter as kube-apiserver does: any value but `false` and `0` is true, in any letter case. */
+/**
+ * Reads a boolean parameter as kube-apiserver does: any value but `false` and `0` is true, in any
+ * letter case.
+ */
 export function isTrue(query: URLSearchParams, name: string): boolean {
   const value = query.get(name)?.toLowerCase();
   return value !== undefined && value !== "false" && value !== "0";

@@ -93,7 +93,8 @@ export async function listObjects(
 function limitOf(query: URLSearchParams): number {
   const text = query.get("limit") || "0";
   if (!/^-?\d+$/.test(text)) throw badRequest("limit must be an integer");
-  // kube-apiserver serves resourceVersion 0 from its cache in one piece, and informers rely on that.
+  // kube-apiserver serves resourceVersion 0 from its cache in one piece, and informers rely on
+  // that.
   const isUnlimited = Number(text) <= 0 || query.get("resourceVersion") === "0";
   return isUnlimited ? Number.POSITIVE_INFINITY : Number(text);
 }

@@ -87,7 +87,8 @@ function send(logs: LogStream, limitBytes: number, output: Writable): void {
   if (output.destroyed) return close();
   // A quiet container would otherwise be followed long after the client has left.
   output.once("close", close);
-  // After a failure the pipeline destroys the output, which tells the client that the log is incomplete.
+  // After a failure the pipeline destroys the output, which tells the client that the log is
+  // incomplete.
   pipeline(firstBytes(logs, limitBytes), output).catch(() => {});
 }
 

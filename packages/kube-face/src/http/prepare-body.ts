@@ -30,8 +30,10 @@ export interface PreparedBody {
 /**
  * Drops unknown fields and nulls, and moves a Secret's `stringData` into `data`.
  *
- * @param validation The `fieldValidation` parameter: whether an unknown field is an error, a warning or ignored.
- * @param verb Decides the status of an error. An applied configuration may never have unknown fields.
+ * @param validation The `fieldValidation` parameter: whether an unknown field is an error, a
+ *   warning or ignored.
+ * @param verb Decides the status of an error. An applied configuration may never have unknown
+ *   fields.
  * @throws ApiError
  */
 export function prepareBody(
@@ -69,7 +71,8 @@ function builtIn(kind: Kind, body: JsonObject): Pruned {
   const type = typeName(kind);
   const problems = [...checkFields(body, type)];
   const known = withoutNulls(knownFields(body, type)) as JsonObject;
-  // The types of CustomResourceDefinition and APIService are not in the generated data, but their metadata is.
+  // The types of CustomResourceDefinition and APIService are not in the generated data, but their
+  // metadata is.
   if (jsonFieldsOf(type) === undefined) return withCheckedMetadata({ known, problems });
   return { known, problems };
 }

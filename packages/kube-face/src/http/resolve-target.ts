@@ -1,4 +1,7 @@
-/** Finds what a path refers to, and waits until the server knows every earlier write that affects the answer. */
+/**
+ * Finds what a path refers to, and waits until the server knows every earlier write that affects
+ * the answer.
+ */
 
 import { builtInKinds } from "../kinds/built-in-kinds.ts";
 import { apiVersionOf, isStored, type Kind } from "../kinds/kind.ts";
@@ -15,7 +18,8 @@ export async function resolveTarget(
 ): Promise<Target> {
   const acceptsStale = request.method === "GET" && request.query.get("resourceVersion") === "0";
   for (;;) {
-    // Each step costs more than the one before: a fixed list, the cached definitions, then the backend.
+    // Each step costs more than the one before: a fixed list, the cached definitions, then the
+    // backend.
     const target =
       targetOf(path, builtInKinds) ??
       targetOf(path, await store.kinds()) ??

@@ -1,4 +1,6 @@
-/** Answers access and token reviews. There is no RBAC: a client that can connect may do everything. */
+/**
+ * Answers access and token reviews. There is no RBAC: a client that can connect may do everything.
+ */
 
 import type { JsonObject } from "../values/json.ts";
 

@@ -126,7 +126,8 @@ async function describeApi({ store }: ApiContext, request: ApiRequest): Promise<
       const info = { title: "engenho", version: version.gitVersion };
       return jsonResponse(200, { swagger: "2.0", info, paths: {}, definitions: {} });
     }
-    // An empty protobuf document. Go's clients cannot parse the content type that they request, which contains an `@`.
+    // An empty protobuf document. Go's clients cannot parse the content type that they request,
+    // which contains an `@`.
     return { code: 200, body: "", contentType: "application/octet-stream" };
   }
   if (!/^\/(?:apis?|openapi\/v3)(?:\/|$)/.test(path)) throw unknownPath();

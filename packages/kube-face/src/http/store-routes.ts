@@ -1,4 +1,7 @@
-/** Routes outside the Kubernetes API. They let `engenho` back up and check a store while it is being served. */
+/**
+ * Routes outside the Kubernetes API. They let `engenho` back up and check a store while it is being
+ * served.
+ */
 
 import type { StoreBackend } from "@engenho/sdk";
 import type { JsonObject } from "../values/json.ts";

@@ -1,4 +1,7 @@
-/** Handles the subresources that are actions rather than parts of an object: binding, eviction and token. */
+/**
+ * Handles the subresources that are actions rather than parts of an object: binding, eviction and
+ * token.
+ */
 
 import { randomBytes } from "node:crypto";
 import { builtInKind } from "../kinds/built-in-kinds.ts";
@@ -26,7 +29,9 @@ const actions = new Set(["binding", "eviction", "token"]);
 const defaultTokenSeconds = 3_600;
 const maxTokenSeconds = 2 ** 32;
 
-/** @throws ApiError If the kind does not have the subresource, or if it needs a running workload. */
+/**
+ * @throws ApiError If the kind does not have the subresource, or if it needs a running workload.
+ */
 export function checkSubresource(store: ObjectStore, target: Target): void {
   const { kind, namespace, name = "", subresource } = target;
   if (subresource === undefined) return;
@@ -60,7 +65,8 @@ export async function handleAction(
   if (request.method !== "POST" || spansNamespaces(target)) throw notAllowed();
   const body = asObject(await readBody(request));
   if (subresource === "eviction") {
-    // Evicting a managed Pod would be a plain delete, which ignores the system's disruption budgets.
+    // Evicting a managed Pod would be a plain delete, which ignores the system's disruption
+    // budgets.
     refuseIfManaged(store, target, subresource);
     const options = deleteOptionsOf(objectAt(body, "deleteOptions"), request.query);
     await deleteByName(context, kind, { namespace, name }, options);

@@ -1,4 +1,7 @@
-/** Carries requests to the router and responses back: over Node's HTTP objects, or within the process. */
+/**
+ * Carries requests to the router and responses back: over Node's HTTP objects, or within the
+ * process.
+ */
 
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { PassThrough, Readable, type Writable } from "node:stream";
@@ -26,7 +29,8 @@ export async function serveHttp(
   try {
     sendHttp(result, request, response);
   } catch {
-    // The caller's server has already used the response, or a watch failed after its headers were sent.
+    // The caller's server has already used the response, or a watch failed after its headers were
+    // sent.
     response.destroy();
   }
 }
@@ -50,7 +54,10 @@ export function sendHttp(
   body(response);
 }
 
-/** An oversized body is still read to its end, because many clients do not read the response until they have sent it. */
+/**
+ * An oversized body is still read to its end, because many clients do not read the response until
+ * they have sent it.
+ */
 async function readAll(request: IncomingMessage): Promise<Uint8Array> {
   const chunks: Buffer[] = [];
   let size = 0;
@@ -66,7 +73,10 @@ function checkSize(bytes: number): void {
   if (bytes > maxRequestBytes) throw tooLarge(`limit is ${maxRequestBytes}`);
 }
 
-/** Warnings quote the client's text. Kubernetes sends it as UTF-8, and its clients drop a warning with control characters. */
+/**
+ * Warnings quote the client's text. Kubernetes sends it as UTF-8, and its clients drop a warning
+ * with control characters.
+ */
 function warningHeaders(warnings: readonly string[] = []): readonly string[] {
   const sent = warnings.slice(0, maxWarnings);
   return sent.map((warning) => {

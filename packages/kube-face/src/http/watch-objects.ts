@@ -1,4 +1,7 @@
-/** Streams the changes of a kind to a client, starting from a resourceVersion or from the current state. */
+/**
+ * Streams the changes of a kind to a client, starting from a resourceVersion or from the current
+ * state.
+ */
 
 import type { Writable } from "node:stream";
 import type { CachedObject, Change } from "../cache/cached-object.ts";
@@ -72,7 +75,10 @@ export function watchObjects(cache: KindCache, request: WatchRequest, output: Wr
   }
 }
 
-/** Sends the current state or the missed changes. Returns the position up to which later changes are left out. */
+/**
+ * Sends the current state or the missed changes. Returns the position up to which later changes are
+ * left out.
+ */
 function sendStart(cache: KindCache, request: WatchRequest, writer: EventWriter): bigint {
   const { query, rendering, earlier } = request;
   const fail = (error: unknown): void => {

@@ -1,4 +1,6 @@
-/** Watches over WebSockets, with one event in each message. The fabric8 client opens them that way. */
+/**
+ * Watches over WebSockets, with one event in each message. The fabric8 client opens them that way.
+ */
 
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Socket } from "node:net";

@@ -94,7 +94,10 @@ function verbOf(request: ApiRequest): WriteRequest["verb"] {
   return contentType(request) === applyPatchType ? "apply" : "patch";
 }
 
-/** `kubectl apply` creates an object that it has not found. Any other create must not replace one that exists. */
+/**
+ * `kubectl apply` creates an object that it has not found. Any other create must not replace one
+ * that exists.
+ */
 function isClientSideApply(verb: WriteRequest["verb"], body: Json): boolean {
   const annotation = "kubectl.kubernetes.io/last-applied-configuration";
   return verb === "create" && at(body, "metadata", "annotations", annotation) !== undefined;
@@ -149,7 +152,10 @@ function configuresWebhook(kind: Kind, object: JsonObject): boolean {
   );
 }
 
-/** The change that the body describes, without any checks. An applied manifest replaces the previous one. */
+/**
+ * The change that the body describes, without any checks. An applied manifest replaces the previous
+ * one.
+ */
 function uncheckedChange({ kind, subresource }: Target, request: ApiRequest, body: Json): Change {
   const change: Change =
     verbOf(request) === "patch"
@@ -178,7 +184,8 @@ function checkedChange(
     return (shown) => prepare(change(shown));
   }
   const manager = managerOf(request);
-  // The files of a directory store have managedFields, and `engenho apply` has always accepted them.
+  // The files of a directory store have managedFields, and `engenho apply` has always accepted
+  // them.
   if (at(body, "metadata", "managedFields") !== undefined && manager !== commandManager) {
     throw badRequest("metadata.managedFields must be nil");
   }
@@ -188,8 +195,9 @@ function checkedChange(
   return (shown) => {
     const applied = serverSideApply(shown, configuration, writer, isTrue(query, "force"));
     if (shown === undefined) return applied;
-    // Pruning leaves a null where it empties an object or a list. kube-apiserver keeps that null in a custom resource, and
-    // then refuses it unless the field is nullable. A controller should meet that here too, but `engenho apply` need not.
+    // Pruning leaves a null where it empties an object or a list. kube-apiserver keeps that null in
+    // a custom resource, and then refuses it unless the field is nullable. A controller should meet
+    // that here too, but `engenho apply` need not.
     const { object } = prepareBody(kind, applied, "Ignore");
     const keepsNulls = kind.custom !== undefined && manager !== commandManager;
     return keepsNulls ? { ...applied, metadata: object["metadata"] } : object;

@@ -1,4 +1,7 @@
-/** The kinds that are not built in: those of a stored CustomResourceDefinition, and those that a backend reports. */
+/**
+ * The kinds that are not built in: those of a stored CustomResourceDefinition, and those that a
+ * backend reports.
+ */
 
 import type { ApiResource } from "@engenho/sdk";
 import { isEtcdRecordKind } from "@engenho/sdk/internal";
@@ -51,7 +54,9 @@ export function declaredKinds(definition: JsonObject): readonly Kind[] {
     }));
 }
 
-/** The default text is kube-apiserver's. It names the best version that is newer and not deprecated. */
+/**
+ * The default text is kube-apiserver's. It names the best version that is newer and not deprecated.
+ */
 function deprecationOf(spec: JsonObject, version: JsonObject): string | undefined {
   if (version["deprecated"] !== true) return undefined;
   const name = textAt(version, "name") ?? "";
@@ -66,7 +71,10 @@ function deprecationOf(spec: JsonObject, version: JsonObject): string | undefine
   return textAt(version, "deprecationWarning") ?? `${typeIn(name)} is deprecated${advice}`;
 }
 
-/** One kind for each version of a resource that the backend's system serves. The system has its schema. */
+/**
+ * One kind for each version of a resource that the backend's system serves. The system has its
+ * schema.
+ */
 export function reportedKinds(resource: ApiResource): readonly Kind[] {
   const { group, plural, kind, namespaced, versions } = resource;
   return versions.map((version) => ({

@@ -1,4 +1,7 @@
-/** Converts custom resources between the versions of their definition, as far as that needs no webhook. */
+/**
+ * Converts custom resources between the versions of their definition, as far as that needs no
+ * webhook.
+ */
 
 import { pruneBySchema, schemaOf } from "../schema/custom-schema.ts";
 import type { Json, JsonObject } from "../values/json.ts";
@@ -6,7 +9,9 @@ import { at, listAt, textAt } from "../values/read.ts";
 import { storageVersionOf } from "./established.ts";
 import { apiVersionOf, type Kind } from "./kind.ts";
 
-/** This server calls no webhook, so it keeps such an object in the version that it was written in. */
+/**
+ * This server calls no webhook, so it keeps such an object in the version that it was written in.
+ */
 function needsWebhook({ definition }: Kind): boolean {
   return at(definition?.spec, "conversion", "strategy") === "Webhook";
 }
@@ -30,7 +35,10 @@ export function toStorageVersion(kind: Kind, object: JsonObject): JsonObject {
   return { ...pruned(object, schemaIn(storage)), apiVersion };
 }
 
-/** Drops the fields of a stored object that its own version, or the requested one, does not have now. */
+/**
+ * Drops the fields of a stored object that its own version, or the requested one, does not have
+ * now.
+ */
 export function withServedFields(kind: Kind, stored: JsonObject): JsonObject {
   if (stored["apiVersion"] === apiVersionOf(kind)) return pruned(stored, schemaOf(kind));
   if (needsWebhook(kind)) return stored;

@@ -1,4 +1,7 @@
-/** The status of a CustomResourceDefinition: the names that it was given, and the versions that it has stored. */
+/**
+ * The status of a CustomResourceDefinition: the names that it was given, and the versions that it
+ * has stored.
+ */
 
 import { type Json, type JsonObject, omit, plainText } from "../values/json.ts";
 import { at, listAt, objectAt, textAt } from "../values/read.ts";
@@ -6,7 +9,10 @@ import { timestamp } from "../values/timestamp.ts";
 import { builtInKinds } from "./built-in-kinds.ts";
 import { storeKind } from "./kind.ts";
 
-/** The names that must be unique in a group, with the reason of a conflict. The last conflict is reported. */
+/**
+ * The names that must be unique in a group, with the reason of a conflict. The last conflict is
+ * reported.
+ */
 const conflictReasons: Readonly<Record<string, string>> = {
   plural: "PluralConflict",
   singular: "SingularConflict",
@@ -48,7 +54,10 @@ function acceptedNamesOf(definition: JsonObject | undefined): JsonObject {
   return defaultNames(objectAt(definition, "spec", "names"));
 }
 
-/** The store keeps the kinds of Kubernetes' own groups under their bare names, so those conflict across groups. */
+/**
+ * The store keeps the kinds of Kubernetes' own groups under their bare names, so those conflict
+ * across groups.
+ */
 function claimOf(group: string, field: string, name: string): string {
   const isKind = field === "kind" || field === "listKind";
   return isKind ? storeKind({ group, kind: name }) : `resource ${name}.${group}`;
@@ -142,7 +151,10 @@ function acceptNames(
   return result;
 }
 
-/** Adds the storage version to those that objects may be stored in. Only a status update removes one. */
+/**
+ * Adds the storage version to those that objects may be stored in. Only a status update removes
+ * one.
+ */
 export function withStoredVersion(
   definition: JsonObject,
   before: JsonObject | undefined,

@@ -42,7 +42,10 @@ export function isStored({ verbs }: Kind): boolean {
   return verbs.includes("update");
 }
 
-/** Whether this is the built-in kind of that name. A custom kind can have the same name in another group. */
+/**
+ * Whether this is the built-in kind of that name. A custom kind can have the same name in another
+ * group.
+ */
 export function isBuiltIn(kind: Kind, name: string): boolean {
   return kind.kind === name && kind.custom === undefined;
 }
@@ -57,7 +60,10 @@ export function qualifiedName({ group, plural }: Kind): string {
   return group === "" ? plural : `${plural}.${group}`;
 }
 
-/** The kind as a store's references spell it: `Widget.example.com`, but `Deployment` for Kubernetes' own groups. */
+/**
+ * The kind as a store's references spell it: `Widget.example.com`, but `Deployment` for Kubernetes'
+ * own groups.
+ */
 export function storeKind({ group, kind }: Pick<Kind, "group" | "kind">): string {
   return group.includes(".") && !group.endsWith(".k8s.io") ? `${kind}.${group}` : kind;
 }

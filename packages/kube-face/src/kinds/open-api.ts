@@ -1,4 +1,8 @@
-/** The minimum of OpenAPI that kubectl requires: it must say that patches accept `fieldValidation` and `dryRun`. Only `kubectl explain` gets schemas, because `kubectl apply` would spend 0.1 s per object parsing them. */
+/**
+ * The minimum of OpenAPI that kubectl requires: it must say that patches accept `fieldValidation`
+ * and `dryRun`. Only `kubectl explain` gets schemas, because `kubectl apply` would spend 0.1 s per
+ * object parsing them.
+ */
 
 import type { JsonObject } from "../values/json.ts";
 import { pathOf } from "./discovery.ts";

@@ -62,7 +62,10 @@ export function toServedVersion(kind: Kind, object: JsonObject): JsonObject {
 
 const percentage = "targetCPUUtilizationPercentage";
 
-/** autoscaling/v1 can express only the CPU metric. Other metrics and `behavior` are kept from the stored object. */
+/**
+ * autoscaling/v1 can express only the CPU metric. Other metrics and `behavior` are kept from the
+ * stored object.
+ */
 function withMetrics(autoscaler: JsonObject, before: JsonObject | undefined): JsonObject {
   const spec = objectAt(autoscaler, "spec");
   // A status update carries the stored spec, which is already in v2.

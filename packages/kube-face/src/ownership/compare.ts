@@ -8,7 +8,8 @@ import { childShape, isDeclared, partsOf, type Shape } from "./shape.ts";
 export function fieldsIn(value: Json, shape: Shape, isMember = false): FieldSet {
   const parts = partsOf(value, shape);
   if (parts === undefined || (parts.size === 0 && isObject(value))) return leaf;
-  // Map entries and list items are owned in their own right. A declared field is owned only through its leaves.
+  // Map entries and list items are owned in their own right. A declared field is owned only through
+  // its leaves.
   return nodeOf(
     isMember,
     [...parts].map(([step, part]) => [

@@ -3,8 +3,8 @@
 import { canonicalJson, isObject, type Json, type JsonObject, parseJson } from "../values/json.ts";
 
 /**
- * A tree of paths. Each step is `f:name` for a field, `k:{"name":"web"}` for a list item with keys, or `v:"text"` for an
- * item of a set. No node below the root is empty.
+ * A tree of paths. Each step is `f:name` for a field, `k:{"name":"web"}` for a list item with keys,
+ * or `v:"text"` for an item of a set. No node below the root is empty.
  */
 export interface FieldSet {
   /** Whether the path that leads to this node is itself in the set. */
@@ -123,7 +123,9 @@ function decodeNode(encoded: Json | undefined): FieldSet {
   return nodeOf("." in encoded, children);
 }
 
-/** Go escapes more characters in JSON than JavaScript does, so the same key can have two encodings. */
+/**
+ * Go escapes more characters in JSON than JavaScript does, so the same key can have two encodings.
+ */
 function normalizeStep(step: string): string | undefined {
   if (step.startsWith("f:")) return step;
   if (!/^[kv]:/.test(step)) return undefined;

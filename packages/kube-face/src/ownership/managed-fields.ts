@@ -59,7 +59,10 @@ export function entriesOf(object: JsonObject | undefined): readonly Entry[] {
   return decodeEntries(listAt(object, "metadata", "managedFields")) ?? [];
 }
 
-/** Sorts the entries as kube-apiserver does and drops those that own nothing. Returns undefined if none is left. */
+/**
+ * Sorts the entries as kube-apiserver does and drops those that own nothing. Returns undefined if
+ * none is left.
+ */
 export function encodeEntries(entries: readonly Entry[]): readonly Json[] | undefined {
   const sortKey = (entry: Entry): string =>
     [entry.operation, entry.time, entry.manager, entry.apiVersion, entry.subresource].join("\0");
@@ -78,7 +81,10 @@ export function encodeEntries(entries: readonly Entry[]): readonly Json[] | unde
   return encoded.length === 0 ? undefined : encoded;
 }
 
-/** A manager has one entry for each operation and subresource. Updates also have one for each API version. */
+/**
+ * A manager has one entry for each operation and subresource. Updates also have one for each API
+ * version.
+ */
 export function isEntryOf(entry: Entry, writer: Writer, operation: Entry["operation"]): boolean {
   return (
     entry.manager === writer.manager &&

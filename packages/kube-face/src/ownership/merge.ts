@@ -1,4 +1,6 @@
-/** Merges an applied configuration into an object, and removes what its manager no longer applies. */
+/**
+ * Merges an applied configuration into an object, and removes what its manager no longer applies.
+ */
 
 import { isList, isObject, type Json, type JsonObject, mapValues } from "../values/json.ts";
 import { at } from "../values/read.ts";
@@ -18,8 +20,8 @@ export function merge(live: Json | undefined, applied: Json, shape: Shape): Json
 }
 
 /**
- * Applied items keep their applied order, and the other items keep their place relative to them. If either list repeats a
- * key, the applied items with that key replace the live ones.
+ * Applied items keep their applied order, and the other items keep their place relative to them. If
+ * either list repeats a key, the applied items with that key replace the live ones.
  */
 function mergeLists(
   live: readonly Json[],

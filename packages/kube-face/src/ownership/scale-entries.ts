@@ -1,4 +1,7 @@
-/** kube-apiserver tracks a Scale as an object of its own, and then copies the owners of its replica count to the parent. */
+/**
+ * kube-apiserver tracks a Scale as an object of its own, and then copies the owners of its replica
+ * count to the parent.
+ */
 
 import { difference, type FieldSet, intersection, isEmptySet } from "./field-set.ts";
 import type { Entry } from "./managed-fields.ts";

@@ -1,4 +1,7 @@
-/** Server-side apply: a manager owns the fields that it applies, and a field is removed when its last owner omits it. */
+/**
+ * Server-side apply: a manager owns the fields that it applies, and a field is removed when its
+ * last owner omits it.
+ */
 
 import { ApiError } from "../http/api-error.ts";
 import {
@@ -42,7 +45,9 @@ import { hasOwner } from "./scale-entries.ts";
 import { partsOf, type Shape, shapeOf } from "./shape.ts";
 
 const lastAppliedKey = "kubectl.kubernetes.io/last-applied-configuration";
-/** Counts as owned, so that pruning the last label or finalizer does not remove all of `metadata`. */
+/**
+ * Counts as owned, so that pruning the last label or finalizer does not remove all of `metadata`.
+ */
 const objectName = setOfPaths(["metadata.name"]);
 
 /**
@@ -63,7 +68,8 @@ export function serverSideApply(
   const applied = ownableBy(writer, fieldsIn(configuration, shape));
   const others = entries.filter((entry) => entry !== previous);
   const isScale = writer.subresource === "scale";
-  // kube-apiserver gives a count without an owner to a made-up manager, so that it is not overwritten by accident.
+  // kube-apiserver gives a count without an owner to a made-up manager, so that it is not
+  // overwritten by accident.
   if (isScale && !hasOwner(entries, applied)) {
     others.push(newEntry({ ...writer, manager: "before-first-apply" }, "Update", applied));
   }
@@ -108,8 +114,8 @@ export function serverSideApply(
 }
 
 /**
- * The first releases recorded every list of a custom resource as atomic. Where such a list has keys, its manager owns all
- * of its items, and can remove them by applying a shorter list.
+ * The first releases recorded every list of a custom resource as atomic. Where such a list has
+ * keys, its manager owns all of its items, and can remove them by applying a shorter list.
  */
 function expandAtomicLists(fields: FieldSet, value: Json, shape: Shape): FieldSet {
   if (fields.children.size === 0) {
@@ -125,7 +131,10 @@ function expandAtomicLists(fields: FieldSet, value: Json, shape: Shape): FieldSe
   );
 }
 
-/** The fields that still have the value which client-side `kubectl apply` gave them. kubectl may take these without force. */
+/**
+ * The fields that still have the value which client-side `kubectl apply` gave them. kubectl may
+ * take these without force.
+ */
 function clientSideFields(live: JsonObject, shape: Shape): FieldSet {
   const text = textAt(live, "metadata", "annotations", lastAppliedKey);
   if (text === undefined) return emptySet;

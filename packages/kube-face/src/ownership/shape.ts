@@ -6,7 +6,10 @@ import { type Field, isAtomicType, jsonFieldsOf, typeName } from "../schema/sche
 import { canonicalJson, isList, isObject, type Json, plainText } from "../values/json.ts";
 import { at, listAt, objectAt } from "../values/read.ts";
 
-/** The merge rules for one position in an object. They come from a built-in type or from a CRD's schema. */
+/**
+ * The merge rules for one position in an object. They come from a built-in type or from a CRD's
+ * schema.
+ */
 export interface Shape {
   /** Whether an object at this position has a single owner and is replaced as a whole. */
   readonly isAtomic?: boolean;
@@ -18,7 +21,10 @@ export interface Shape {
   readonly itemStep?: (item: Json) => string;
   /** What Go serializes for this field when it is not set. */
   readonly zero?: Json;
-  /** The steps to a struct's timestamps. Go serializes them as null when they are not set, so an update owns them. */
+  /**
+   * The steps to a struct's timestamps. Go serializes them as null when they are not set, so an
+   * update owns them.
+   */
   readonly timestamps?: readonly string[];
 }
 
@@ -50,8 +56,8 @@ export function isDeclared(shape: Shape, step: string): boolean {
 }
 
 /**
- * Splits a value into its children by path step, or returns undefined if it is owned as a whole. List items that share a
- * key become one atomic part, whose value is the list of those items.
+ * Splits a value into its children by path step, or returns undefined if it is owned as a whole.
+ * List items that share a key become one atomic part, whose value is the list of those items.
  */
 export function partsOf(value: Json | undefined, shape: Shape): Map<string, Part> | undefined {
   const parts = new Map<string, Part>();
@@ -169,7 +175,10 @@ function listShape(schema: Json): Shape {
   };
 }
 
-/** Returns the function that identifies the items of a CRD's set or map list; undefined for an atomic list. */
+/**
+ * Returns the function that identifies the items of a CRD's set or map list; undefined for an
+ * atomic list.
+ */
 export function listIdentityOf(schema: Json): Shape["itemStep"] {
   return schemaShape(schema).itemStep;
 }

@@ -1,6 +1,6 @@
 /**
- * JSON patch (RFC 6902), with kube-apiserver's limits and its extensions: a negative index counts from the end, `replace`
- * can add a field, and `test` takes an absent field for null.
+ * JSON patch (RFC 6902), with kube-apiserver's limits and its extensions: a negative index counts
+ * from the end, `replace` can add a field, and `test` takes an absent field for null.
  */
 
 import { ApiError, badRequest, tooLarge } from "../http/api-error.ts";
@@ -9,7 +9,10 @@ import { checkKey, checkValue, maxRequestBytes } from "../values/limits.ts";
 import { at, textAt } from "../values/read.ts";
 
 const maxOperations = 10_000;
-/** Inserting into or removing from a list shifts the items after it. This bounds the total for one patch. */
+/**
+ * Inserting into or removing from a list shifts the items after it. This bounds the total for one
+ * patch.
+ */
 const maxShiftedItems = 200_000_000;
 
 /**
@@ -41,7 +44,10 @@ function rejected(): ApiError {
 
 type Pointer = readonly string[];
 
-/** A private copy that is changed in place, so that an operation does not cost a copy of its container. */
+/**
+ * A private copy that is changed in place, so that an operation does not cost a copy of its
+ * container.
+ */
 class PatchedDocument {
   root: Json;
   #copiedBytes = 0;

@@ -17,8 +17,8 @@ export function firstIndexes(list: readonly Json[], key: string | undefined): Ma
 }
 
 /**
- * Sorts a list as the patch orders it. An item that the patch does not name precedes a named one only if it did so in the
- * original list. New items therefore come first, as they do in Kubernetes.
+ * Sorts a list as the patch orders it. An item that the patch does not name precedes a named one
+ * only if it did so in the original list. New items therefore come first, as they do in Kubernetes.
  */
 export function reorder(
   list: readonly Json[],

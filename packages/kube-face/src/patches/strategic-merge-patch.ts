@@ -1,4 +1,7 @@
-/** Kubernetes' strategic merge patch: a merge patch that merges lists by a key which the type declares. */
+/**
+ * Kubernetes' strategic merge patch: a merge patch that merges lists by a key which the type
+ * declares.
+ */
 
 import { ApiError, badRequest, tooLarge } from "../http/api-error.ts";
 import { type Field, jsonFieldsOf } from "../schema/schema.ts";
@@ -96,7 +99,8 @@ class Merger {
     if (!isList(value)) return change && reorder(newItems(change), order, key, []);
     if (change === undefined) return reorder(value, order, key, value);
     const { sorted, unsorted } = this.#mergeList(value, change, field);
-    // kube-apiserver merges in place, so a new item that fills the slot of a deleted one counts as an original item.
+    // kube-apiserver merges in place, so a new item that fills the slot of a deleted one counts as
+    // an original item.
     const isInPlace = key !== undefined && !isReplacement(change);
     return reorder(sorted, order, key, isInPlace ? unsorted.slice(0, value.length) : value);
   }
@@ -151,7 +155,9 @@ class Merger {
     return merged;
   }
 
-  /** Merging copies the item, so a patch that names one item many times would take quadratic time. */
+  /**
+   * Merging copies the item, so a patch that names one item many times would take quadratic time.
+   */
   #countRemerge(item: Json | undefined): void {
     this.#remergedBytes += checkValue(item);
     if (this.#remergedBytes > maxRequestBytes) {
@@ -214,7 +220,10 @@ function plainItems(changes: readonly Json[]): readonly Json[] {
   return changes.filter((change) => at(change, "$patch") === undefined);
 }
 
-/** A part of the patch that has nothing to merge with. As in Kubernetes, an object with `$patch` is dropped from it. */
+/**
+ * A part of the patch that has nothing to merge with. As in Kubernetes, an object with `$patch` is
+ * dropped from it.
+ */
 function newValue(change: Json): Json | undefined {
   if (change === null || at(change, "$patch") !== undefined) return undefined;
   if (isList(change)) return newItems(change);

@@ -1,4 +1,7 @@
-/** Objects that every cluster starts with. They are shown unless the store has an object of the same name. */
+/**
+ * Objects that every cluster starts with. They are shown unless the store has an object of the same
+ * name.
+ */
 
 import type { JsonObject } from "../values/json.ts";
 import { timestamp } from "../values/timestamp.ts";

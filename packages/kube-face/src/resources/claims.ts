@@ -1,4 +1,7 @@
-/** What only one object of a kind may have: the addresses of a Service, and the names of a definition. */
+/**
+ * What only one object of a kind may have: the addresses of a Service, and the names of a
+ * definition.
+ */
 
 import type { CachedObject, ObjectKey } from "../cache/cached-object.ts";
 import type { KindCache } from "../cache/kind-cache.ts";

@@ -1,6 +1,7 @@
 /**
- * Finishes the deletions that controllers finish in a cluster: namespaces, definitions, foreground deletions, and Pods
- * whose grace period is over. It never touches an object that the backend's system manages.
+ * Finishes the deletions that controllers finish in a cluster: namespaces, definitions, foreground
+ * deletions, and Pods whose grace period is over. It never touches an object that the backend's
+ * system manages.
  */
 
 import {
@@ -33,8 +34,8 @@ import { stopObject } from "./stop-object.ts";
 import { writeObject } from "./write-object.ts";
 
 /**
- * The delay before each attempt. `kubectl delete -f` deletes a namespace before the objects in it, and would report them
- * as missing if the namespace were emptied at once.
+ * The delay before each attempt. `kubectl delete -f` deletes a namespace before the objects in it,
+ * and would report them as missing if the namespace were emptied at once.
  */
 const delayMs = 1_500;
 
@@ -51,7 +52,10 @@ export class Cleaner {
     store.listen((kind, change) => this.#onChange(kind, change));
   }
 
-  /** Loads namespaces and definitions, which resumes the deletions that an earlier run did not finish. */
+  /**
+   * Loads namespaces and definitions, which resumes the deletions that an earlier run did not
+   * finish.
+   */
   async start(): Promise<void> {
     for (const kind of [namespaceKind, definitionKind]) {
       if (this.#store.managementOf(kind, undefined) !== "objects") await this.#store.cacheOf(kind);
@@ -63,7 +67,10 @@ export class Cleaner {
     for (const timer of this.#timers.values()) clearTimeout(timer);
   }
 
-  /** Advances the deletion of an object now. Resolves to true if there is nothing more for the cleaner to do. */
+  /**
+   * Advances the deletion of an object now. Resolves to true if there is nothing more for the
+   * cleaner to do.
+   */
   async finish(kind: Kind, key: ObjectKey): Promise<boolean> {
     const object = await this.#terminating(kind, key);
     if (object === undefined) return true;
@@ -76,7 +83,10 @@ export class Cleaner {
     return (await this.#deleteContents(kind, object)) && this.#removeEmptied(kind, key);
   }
 
-  /** Removes a terminating namespace even if finalizers keep some of its objects, as a PUT to `/finalize` does. */
+  /**
+   * Removes a terminating namespace even if finalizers keep some of its objects, as a PUT to
+   * `/finalize` does.
+   */
   async finalizeNamespace(key: ObjectKey): Promise<void> {
     const namespace = await this.#terminating(namespaceKind, key);
     if (namespace === undefined) return;
@@ -85,8 +95,8 @@ export class Cleaner {
   }
 
   /**
-   * Only a `deletionTimestamp` starts a cascade. An object that merely disappears from the store, as in a restore, takes
-   * nothing with it.
+   * Only a `deletionTimestamp` starts a cascade. An object that merely disappears from the store,
+   * as in a restore, takes nothing with it.
    */
   #onChange(kind: Kind, { type, object }: Change): void {
     if (object.management === "objects") return;
@@ -129,7 +139,10 @@ export class Cleaner {
     return object !== undefined && isTerminating(object) ? object : undefined;
   }
 
-  /** Repeats a delete that an earlier run may have left unfinished. The system applies the grace period. */
+  /**
+   * Repeats a delete that an earlier run may have left unfinished. The system applies the grace
+   * period.
+   */
   async #stop(kind: Kind, key: ObjectKey): Promise<true> {
     const object = await this.#terminating(kind, key);
     if (object !== undefined && (isStopping(object) || !hasFinalizers(object.stored))) {
@@ -174,7 +187,9 @@ export class Cleaner {
     return true;
   }
 
-  /** Deletes the objects in a namespace, or those of a definition. Resolves to true if none is left. */
+  /**
+   * Deletes the objects in a namespace, or those of a definition. Resolves to true if none is left.
+   */
   async #deleteContents(kind: Kind, container: CachedObject): Promise<boolean> {
     const isWanted = async (): Promise<boolean> =>
       (await this.#terminating(kind, container)) !== undefined;
@@ -192,7 +207,10 @@ export class Cleaner {
     return isEmpty;
   }
 
-  /** The store keys objects by kind and group, so a built-in kind or a second definition can own the same objects. */
+  /**
+   * The store keys objects by kind and group, so a built-in kind or a second definition can own the
+   * same objects.
+   */
   async #hasOtherDefinition(kind: Kind): Promise<boolean> {
     const definitions = [...(await this.#store.cacheOf(definitionKind)).values()];
     const remaining = definitions
@@ -201,7 +219,10 @@ export class Cleaner {
     return [...builtInKinds, ...remaining].some((other) => storeKind(other) === storeKind(kind));
   }
 
-  /** @param isWanted Checked before each deletion, because the container can be created again at any time. */
+  /**
+   * @param isWanted Checked before each deletion, because the container can be created again at any
+   *   time.
+   */
   async #deleteAll(
     kind: Kind,
     namespace: string | undefined,

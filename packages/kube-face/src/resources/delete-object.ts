@@ -1,4 +1,7 @@
-/** Deletes an object at once, or marks it if finalizers, contents or a grace period delay its removal. */
+/**
+ * Deletes an object at once, or marks it if finalizers, contents or a grace period delay its
+ * removal.
+ */
 
 import { BackendError } from "@engenho/sdk";
 import type { CachedObject, ObjectKey } from "../cache/cached-object.ts";
@@ -63,7 +66,10 @@ function requestedGracePeriod({ gracePeriodSeconds: seconds }: DeleteOptions): n
   return seconds < 0 ? 1 : Math.min(seconds, maxGraceSeconds);
 }
 
-/** Only a Pod that runs, on a node or in the backend's system, terminates gracefully. A later delete can shorten the period, but not extend it. */
+/**
+ * Only a Pod that runs, on a node or in the backend's system, terminates gracefully. A later delete
+ * can shorten the period, but not extend it.
+ */
 function gracePeriodFor(kind: Kind, object: CachedObject, options: DeleteOptions): number {
   if (!isBuiltIn(kind, "Pod") || object.management === "objects") return 0;
   const pod = shownObject(kind, object);

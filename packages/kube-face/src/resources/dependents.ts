@@ -37,7 +37,10 @@ export async function dependentsOf(
   return dependents;
 }
 
-/** Removes one owner reference, so that no garbage collector deletes the object together with that owner. */
+/**
+ * Removes one owner reference, so that no garbage collector deletes the object together with that
+ * owner.
+ */
 export async function removeOwner(
   store: ObjectStore,
   { kind, object }: Dependent,

@@ -22,7 +22,10 @@ export function hasFinalizers(object: JsonObject): boolean {
   return finalizersOf(object).some((finalizer) => !volumeFinalizers.has(finalizer));
 }
 
-/** Whether the system that runs the object is carrying out its delete. Writing the manifest now would create it again. */
+/**
+ * Whether the system that runs the object is carrying out its delete. Writing the manifest now
+ * would create it again.
+ */
 export function isStopping({ management, stored, live }: CachedObject): boolean {
   const awaitsFinalizers = isBeingDeleted(stored) && hasFinalizers(stored);
   return management === "status" && isBeingDeleted(live) && !awaitsFinalizers;

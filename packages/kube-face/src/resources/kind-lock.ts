@@ -14,7 +14,9 @@ const leaseKind = builtInKind("Lease");
 const leaseNamespace = "kube-system";
 /** A Lease that stays the same for this long is taken over. Each server uses only its own clock. */
 const leaseMs = 15_000;
-/** The holder sends no write after this time, which leaves the rest for a write that is in flight. */
+/**
+ * The holder sends no write after this time, which leaves the rest for a write that is in flight.
+ */
 const holdMs = 10_000;
 const longestPauseMs = 50;
 /** kube-apiserver's request timeout. */

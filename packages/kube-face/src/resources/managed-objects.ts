@@ -1,6 +1,6 @@
 /**
- * Writes and deletes objects that the backend's system manages. The system validates, defaults, merges and finalizes them,
- * so none of that is simulated here.
+ * Writes and deletes objects that the backend's system manages. The system validates, defaults,
+ * merges and finalizes them, so none of that is simulated here.
  */
 
 import { BackendError } from "@engenho/sdk";
@@ -31,7 +31,8 @@ const dryRunWarning =
 
 /** @throws ApiError @throws BackendError */
 export function writeManaged(store: ObjectStore, request: WriteRequest): Promise<WriteResult> {
-  // The system also reports a conflict for an object that belongs to someone else. Only an edit can succeed on a retry.
+  // The system also reports a conflict for an object that belongs to someone else. Only an edit can
+  // succeed on a retry.
   const isEdit = request.verb === "patch" || request.verb === "update";
   return isEdit
     ? inTurn(store, request.kind, request, () => tryWrite(store, request))
@@ -74,7 +75,10 @@ async function tryWrite(store: ObjectStore, request: WriteRequest): Promise<Writ
   return { isNew, object: shownObject(kind, written), warnings };
 }
 
-/** An applied or created manifest is stored as written. An edit is stored without what the system added to the object. */
+/**
+ * An applied or created manifest is stored as written. An edit is stored without what the system
+ * added to the object.
+ */
 function manifestOf(
   { kind, namespace, verb, subresource }: WriteRequest,
   desired: JsonObject,

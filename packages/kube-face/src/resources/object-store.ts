@@ -30,7 +30,10 @@ export class ObjectStore {
   /** Orders this server's writes of each object, and the holders of each lock. */
   readonly queue: WriteQueue = new WriteQueue(Number.POSITIVE_INFINITY);
   readonly #caches = new Map<string, KindCache>();
-  /** The kinds of each stored definition. Reusing them keeps the caches that are keyed by kind or schema valid. */
+  /**
+   * The kinds of each stored definition. Reusing them keeps the caches that are keyed by kind or
+   * schema valid.
+   */
   readonly #declared = new WeakMap<JsonObject, readonly Kind[]>();
   /** The kinds from the last `apiResources()` call. */
   #reported: readonly Kind[] = [];
@@ -61,7 +64,10 @@ export class ObjectStore {
     return this.kinds();
   }
 
-  /** One version of each kind that may have objects now. This avoids opening a watch for every empty kind. */
+  /**
+   * One version of each kind that may have objects now. This avoids opening a watch for every empty
+   * kind.
+   */
   async kindsInUse(): Promise<readonly Kind[]> {
     const present = await this.backend.kinds?.().catch((error: unknown) => {
       if (!BackendError.is(error, "corrupt")) throw error;
@@ -157,7 +163,10 @@ export class ObjectStore {
     await load();
   }
 
-  /** Calls the listener for every change in every cache, including each object of a cache's first load. */
+  /**
+   * Calls the listener for every change in every cache, including each object of a cache's first
+   * load.
+   */
   listen(listener: (kind: Kind, change: Change) => void): void {
     this.#listeners.add(listener);
   }
@@ -192,7 +201,8 @@ export class ObjectStore {
     try {
       definitions = await this.cacheOf(definitionKind);
     } catch (error) {
-      // Many users of a cluster may not list definitions. The backend's own discovery has their kinds.
+      // Many users of a cluster may not list definitions. The backend's own discovery has their
+      // kinds.
       if (!this.simulates(definitionKind)) return [];
       throw error;
     }

@@ -8,11 +8,19 @@ import { type Kind, storeKind } from "../kinds/kind.ts";
 import type { JsonObject } from "../values/json.ts";
 import type { ObjectStore } from "./object-store.ts";
 
-/** A conflict that no change of the object explains, such as a pending delete, ends the request after this many attempts. */
+/**
+ * A conflict that no change of the object explains, such as a pending delete, ends the request
+ * after this many attempts.
+ */
 const maxUnexplained = 10;
-/** How long a write competes with those of other servers. It is kube-apiserver's request timeout. */
+/**
+ * How long a write competes with those of other servers. It is kube-apiserver's request timeout.
+ */
 const competeMs = 60_000;
-/** Small manifests are indented for people who read the store. Indentation can multiply the size of a large one. */
+/**
+ * Small manifests are indented for people who read the store. Indentation can multiply the size of
+ * a large one.
+ */
 const maxIndentedBytes = 256 * 1024;
 
 const encoder = new TextEncoder();
@@ -36,7 +44,8 @@ export function inTurn<Result>(
         return await attempt();
       } catch (error) {
         if (!BackendError.is(error, "conflict")) throw error;
-        // This process can also write to the store directly, so even a private store's cache may lag.
+        // This process can also write to the store directly, so even a private store's cache may
+        // lag.
         await (store.needsCatchUp ? store.catchUp(kind, key) : cache.catchUp());
         if (cache.get(key)?.revision !== revision) continue;
         if (++unexplained === maxUnexplained) throw error;
@@ -50,7 +59,8 @@ export function inTurn<Result>(
 
 /**
  * Checks that the object is still the stored one, for a write that would change nothing. A shared
- * store that does not catch up for reads still does so for this conditional write of the same bytes.
+ * store that does not catch up for reads still does so for this conditional write of the same
+ * bytes.
  *
  * @throws BackendError `conflict`
  */

@@ -1,4 +1,6 @@
-/** The `scale` subresource, which shows a workload's replica count in the same form for every kind. */
+/**
+ * The `scale` subresource, which shows a workload's replica count in the same form for every kind.
+ */
 
 import type { Kind } from "../kinds/kind.ts";
 import type { Json, JsonObject } from "../values/json.ts";

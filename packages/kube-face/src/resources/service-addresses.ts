@@ -1,4 +1,7 @@
-/** Gives a Service a cluster IP and node ports that no other has, and keeps them through its updates. */
+/**
+ * Gives a Service a cluster IP and node ports that no other has, and keeps them through its
+ * updates.
+ */
 
 import { randomInt } from "node:crypto";
 import { derivedClusterIp, derivedNodePort } from "@engenho/sdk/internal";
@@ -29,7 +32,10 @@ function needsHealthCheck(spec: JsonObject): boolean {
 const hasAddress = (spec: JsonObject): boolean => spec["type"] !== "ExternalName";
 const isLoadBalancer = (spec: JsonObject): boolean => spec["type"] === "LoadBalancer";
 
-/** The fields that only some Services have. A change of type drops them, unless it also changes them. */
+/**
+ * The fields that only some Services have. A change of type drops them, unless it also changes
+ * them.
+ */
 const dependentFields: Readonly<Record<string, (spec: JsonObject) => boolean>> = {
   allocateLoadBalancerNodePorts: isLoadBalancer,
   clusterIP: hasAddress,
@@ -144,7 +150,10 @@ class NodePorts {
     throw new ApiError(500, "InternalError", message);
   }
 
-  /** As in Kubernetes, a port is recognized by its name. Returns 0 if it had no node port, or must give it up. */
+  /**
+   * As in Kubernetes, a port is recognized by its name. Returns 0 if it had no node port, or must
+   * give it up.
+   */
   #previous(port: Json | undefined): number {
     const before = listAt(this.#write.shown, "ports").find(
       (one) => textAt(one, "name") === textAt(port, "name"),

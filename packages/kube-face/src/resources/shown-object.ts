@@ -1,4 +1,7 @@
-/** An object as clients see it: the stored manifest with defaults and server fields, or the system's own view. */
+/**
+ * An object as clients see it: the stored manifest with defaults and server fields, or the system's
+ * own view.
+ */
 
 import { derivedUid } from "@engenho/sdk/internal";
 import type { CachedObject } from "../cache/cached-object.ts";
@@ -9,7 +12,10 @@ import { toServedVersion } from "../kinds/versions.ts";
 import { isObject, type JsonObject, mapValues, omit, withMetadata } from "../values/json.ts";
 import { at, objectAt, textAt } from "../values/read.ts";
 
-/** Cached objects are immutable, so each is rendered once for the API version that last requested it. */
+/**
+ * Cached objects are immutable, so each is rendered once for the API version that last requested
+ * it.
+ */
 const rendered = new WeakMap<CachedObject, { readonly kind: Kind; readonly object: JsonObject }>();
 
 export function shownObject(kind: Kind, cached: CachedObject): JsonObject {
@@ -60,7 +66,10 @@ function simulatedView(kind: Kind, cached: CachedObject): JsonObject {
   return withDefaults(kind, toServedVersion(kind, object));
 }
 
-/** The labels and annotations in which a backend keeps its own records. They are not part of the user's object. */
+/**
+ * The labels and annotations in which a backend keeps its own records. They are not part of the
+ * user's object.
+ */
 const bookkeepingKeys = new Set([
   "engenho.dev/store",
   "engenho.dev/applied",
@@ -74,7 +83,10 @@ function withoutBookkeeping(object: JsonObject, field: string): JsonObject | und
   return Object.keys(rest).length === 0 ? undefined : rest;
 }
 
-/** Nothing is defaulted or allocated here. Only the resourceVersion is this server's, because watches resume from it. */
+/**
+ * Nothing is defaulted or allocated here. Only the resourceVersion is this server's, because
+ * watches resume from it.
+ */
 function systemView(kind: Kind, cached: CachedObject): JsonObject {
   const source = cached.live ?? cached.stored;
   const isServedVersion = source["apiVersion"] === apiVersionOf(kind);

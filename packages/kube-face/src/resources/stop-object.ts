@@ -1,4 +1,7 @@
-/** Deletes an object that the backend's system runs. It stays visible as terminating until the system has stopped it. */
+/**
+ * Deletes an object that the backend's system runs. It stays visible as terminating until the
+ * system has stopped it.
+ */
 
 import { BackendError } from "@engenho/sdk";
 import type { CachedObject } from "../cache/cached-object.ts";

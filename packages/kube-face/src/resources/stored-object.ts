@@ -80,7 +80,10 @@ export function toStored(
   return withMetadata(stored, { generation: generationOf(request, stored, current) });
 }
 
-/** Labels and finalizers are the same in every version, so they can change without a conversion. @throws ApiError */
+/**
+ * Labels and finalizers are the same in every version, so they can change without a conversion.
+ * @throws ApiError
+ */
 function withNewMetadata(
   request: WriteRequest,
   desired: JsonObject,
@@ -100,7 +103,8 @@ function withNewMetadata(
 }
 
 function contentOf(kind: Kind, desired: JsonObject, current: CachedObject | undefined): JsonObject {
-  // A schema's defaults can change, and existing objects must keep the old ones. So these defaults are stored.
+  // A schema's defaults can change, and existing objects must keep the old ones. So these defaults
+  // are stored.
   if (kind.custom !== undefined) return withCustomDefaults(desired, schemaOf(kind));
   if (current === undefined) return desired;
   const before = toServedVersion(kind, current.stored);
@@ -150,7 +154,10 @@ function metadataOf(
   };
 }
 
-/** The metadata that a status update can change. The Deployment controller writes its revision annotation this way. */
+/**
+ * The metadata that a status update can change. The Deployment controller writes its revision
+ * annotation this way.
+ */
 function editableWithStatus(kind: Kind): readonly string[] {
   if (kind.custom !== undefined) return [];
   return kind.kind === "Deployment"
@@ -177,7 +184,10 @@ function generationOf(
   return Math.max(1, generation) + 1;
 }
 
-/** The parts whose change increments the generation. They are compared with defaults, so a change of notation does not count. */
+/**
+ * The parts whose change increments the generation. They are compared with defaults, so a change of
+ * notation does not count.
+ */
 function specOf(kind: Kind, object: CachedObject): JsonObject {
   const shown = shownObject(kind, object);
   return {

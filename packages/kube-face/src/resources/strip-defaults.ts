@@ -1,4 +1,7 @@
-/** Clients send back the defaults that they were shown. These functions keep them out of the stored manifest. */
+/**
+ * Clients send back the defaults that they were shown. These functions keep them out of the stored
+ * manifest.
+ */
 
 import { isList, isObject, isSame, type Json, mapValues } from "../values/json.ts";
 import { at, textAt } from "../values/read.ts";
@@ -28,7 +31,8 @@ export function stripDefaults(
     const inStored = itemFinder(stored);
     return desired.map((item, index) => {
       const storedItem = inStored(item, index);
-      // An item that was only shown, such as a default toleration, cannot be derived again from a part of it.
+      // An item that was only shown, such as a default toleration, cannot be derived again from a
+      // part of it.
       if (storedItem === undefined) return item;
       return stripDefaults(item, inShown(item, index), storedItem);
     });
@@ -36,7 +40,10 @@ export function stripDefaults(
   return desired;
 }
 
-/** Finds an item's counterpart in another version of its list: by name if it has one, otherwise by index. */
+/**
+ * Finds an item's counterpart in another version of its list: by name if it has one, otherwise by
+ * index.
+ */
 function itemFinder(list: readonly Json[]): (item: Json, index: number) => Json | undefined {
   const byName = Map.groupBy(list, (item) => textAt(item, "name"));
   const occurrences = new Map<string, number>();
@@ -57,8 +64,8 @@ const stickyFields = new Set(["completions", "rollingUpdate"]);
 const aliasFields = new Set(["serviceAccount", "clusterIPs"]);
 
 /**
- * Puts back a stripped default if it would now be derived differently. For example, `imagePullPolicy` must not change just
- * because the image did.
+ * Puts back a stripped default if it would now be derived differently. For example,
+ * `imagePullPolicy` must not change just because the image did.
  *
  * @param stripped The result of {@link stripDefaults}.
  * @param redefaulted What clients would see if `stripped` were stored.
@@ -77,7 +84,8 @@ export function pinChangedDefaults(
       // A StatefulSet whose strategy has no stored type would get its `rollingUpdate` back.
       const regainsSettings = "rollingUpdate" in redefaulted && !("rollingUpdate" in desired);
       if (name === "type" && regainsSettings) return value;
-      // A default that no longer applies is dropped, such as a node port after the Service's type changed.
+      // A default that no longer applies is dropped, such as a node port after the Service's type
+      // changed.
       const isObsolete = derived === undefined && !stickyFields.has(name);
       return isObsolete || aliasFields.has(name) || isSame(value, derived) ? undefined : value;
     });

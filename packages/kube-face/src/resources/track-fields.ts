@@ -43,7 +43,8 @@ export function managedFieldsAfter(
   if (verb === "apply") return sent;
   if (verb === "internal") return existing;
 
-  // A client may rewrite the entries, as kubectl does to migrate from client-side apply. `[{}]` clears them.
+  // A client may rewrite the entries, as kubectl does to migrate from client-side apply. `[{}]`
+  // clears them.
   const isRewritten = subresource === undefined && isList(sent) && !isSame(sent, existing);
   const isCleared = isRewritten && (sent.length === 0 || isSame(sent, [{}]));
   const rewritten = isRewritten ? decodeEntries(sent) : undefined;
@@ -68,7 +69,10 @@ function replicasOf(kind: Kind): FieldSet {
   return setOfPaths([replicasPathOf(kind).join(".")]);
 }
 
-/** Whether two manifests differ at most in the timestamps of their `managedFields`. Such a write is a no-op. */
+/**
+ * Whether two manifests differ at most in the timestamps of their `managedFields`. Such a write is
+ * a no-op.
+ */
 export function isSameManifest(a: JsonObject, b: JsonObject): boolean {
   const content = (object: JsonObject): Json => withMetadata(object, { managedFields: undefined });
   const owners = (object: JsonObject): Json =>

@@ -1,4 +1,7 @@
-/** Creates or changes an object as kube-apiserver would: defaults, field ownership, validation, then a conditional write. */
+/**
+ * Creates or changes an object as kube-apiserver would: defaults, field ownership, validation, then
+ * a conditional write.
+ */
 
 import { type CachedObject, notStored } from "../cache/cached-object.ts";
 import {
@@ -58,7 +61,8 @@ export async function attemptWrite(
   const { kind, name } = request;
   const isRepair = request.repairs === true && (await damageOf(store, kind, request)) !== undefined;
   const existing = isRepair ? undefined : await readObject(store, kind, request);
-  // A create is validated as a new object even if its name is taken, because kube-apiserver reports invalid fields first.
+  // A create is validated as a new object even if its name is taken, because kube-apiserver reports
+  // invalid fields first.
   const current = request.verb === "create" ? undefined : existing;
   const isNew = current === undefined;
   if (isNew) {
@@ -97,7 +101,8 @@ export async function attemptWrite(
   const revision = isNew || current.revision === notStored ? "absent" : current.revision;
   const commit = async (expiry: AbortSignal | undefined): Promise<WriteResult> => {
     const put = await putObject(store, kind, next, isRepair ? undefined : revision, expiry);
-    // The object stays until it has stopped, so the removal of its last finalizer had to be stored first.
+    // The object stays until it has stopped, so the removal of its last finalizer had to be stored
+    // first.
     if (isRunning && isBeingDeleted(next.stored) && !hasFinalizers(next.stored)) {
       // The write has succeeded. If the delete fails, the cleaner repeats it.
       await stopObject(store, kind, put.written).catch(() => {});
@@ -151,7 +156,8 @@ async function prepare(
     live: current?.live,
   };
   const after = shownObject(kind, draft);
-  // The server's own writes only mark or release an object. They must also work on one that is no longer valid.
+  // The server's own writes only mark or release an object. They must also work on one that is no
+  // longer valid.
   const { problems, warnings } =
     request.verb === "internal"
       ? { problems: [], warnings: [] }
@@ -204,8 +210,9 @@ function withClaims(
 }
 
 /**
- * A write cannot change a status that the system supplies, so it loses nothing if only the status has changed since the
- * client's read. Refusing it would starve the controllers of an object whose status keeps changing.
+ * A write cannot change a status that the system supplies, so it loses nothing if only the status
+ * has changed since the client's read. Refusing it would starve the controllers of an object whose
+ * status keeps changing.
  */
 function withCurrentVersion(desired: JsonObject, current: CachedObject | undefined): JsonObject {
   const sent = textAt(desired, "metadata", "resourceVersion") ?? "";

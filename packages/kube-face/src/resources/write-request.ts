@@ -9,7 +9,10 @@ import { objectAt, textAt } from "../values/read.ts";
 
 export interface WriteRequest extends ObjectKey {
   readonly kind: Kind;
-  /** `update` replaces the whole object. `internal` is a write by the server itself, which no field manager owns. */
+  /**
+   * `update` replaces the whole object. `internal` is a write by the server itself, which no field
+   * manager owns.
+   */
   readonly verb: "create" | "update" | "patch" | "apply" | "internal";
   /** The client's field manager. */
   readonly manager?: string;
@@ -20,7 +23,10 @@ export interface WriteRequest extends ObjectKey {
   readonly repairs?: boolean;
   /** Metadata that only the server may set, such as `deletionTimestamp`. */
   readonly serverMetadata?: JsonObject;
-  /** Computes the desired object from the one that clients currently see. It is called again after a conflict. */
+  /**
+   * Computes the desired object from the one that clients currently see. It is called again after a
+   * conflict.
+   */
   readonly change: (shown: JsonObject | undefined) => JsonObject;
 }
 

@@ -32,7 +32,9 @@ const jsonTypes: Readonly<Record<string, string>> = {
 };
 const freeForm = new Set(["raw", "fieldsV1", "intOrString"]);
 
-/** Whether the type has `kind` and `apiVersion` fields, even when it is nested in another object. */
+/**
+ * Whether the type has `kind` and `apiVersion` fields, even when it is nested in another object.
+ */
 function hasTypeMeta(type: string): boolean {
   return kindTypes.has(type);
 }
@@ -151,7 +153,8 @@ export function knownFields(object: JsonObject, type: string): JsonObject {
 }
 
 function knownValue(value: Json, { type, holds }: Field): Json {
-  // Go decodes a null in a map of strings as an empty string. In YAML, that is `key:` without a value.
+  // Go decodes a null in a map of strings as an empty string. In YAML, that is `key:` without a
+  // value.
   if (holds === "map" && isObject(value) && (type === "string" || type === "bytes")) {
     return mapValues(value, (item) => item ?? "");
   }

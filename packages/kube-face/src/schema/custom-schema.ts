@@ -27,8 +27,8 @@ export function fieldPath(path: string, name: string): string {
 }
 
 /**
- * A default is repeated for every list item, so a small request could otherwise expand without bound. Defaulting stops at
- * this size, which is more than the API accepts for an object.
+ * A default is repeated for every list item, so a small request could otherwise expand without
+ * bound. Defaulting stops at this size, which is more than the API accepts for an object.
  */
 export const maxDefaultBytes: number = 16 * 1024 * 1024;
 
@@ -74,7 +74,10 @@ export function withCustomDefaults(object: JsonObject, rootSchema: Json | undefi
 }
 
 export interface Pruned<Value> {
-  /** The value without unknown fields, and without nulls in fields that are neither nullable nor have a default. */
+  /**
+   * The value without unknown fields, and without nulls in fields that are neither nullable nor
+   * have a default.
+   */
   readonly known: Value;
   /** The paths of the unknown fields. */
   readonly unknown: readonly string[];

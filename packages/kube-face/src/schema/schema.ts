@@ -1,4 +1,7 @@
-/** The fields of Kubernetes' built-in types: their protobuf numbers, their types, and how their lists merge. */
+/**
+ * The fields of Kubernetes' built-in types: their protobuf numbers, their types, and how their
+ * lists merge.
+ */
 
 import type { Kind } from "../kinds/kind.ts";
 import { coreTypes } from "./data/core-types.ts";
@@ -17,13 +20,22 @@ export interface Field {
   readonly isPointer: boolean;
   /** Whether the field is `omitempty` in Go, so that a zero value is not serialized. */
   readonly isOptional: boolean;
-  /** The item field by which a strategic merge patch merges the list, or `set`. Undefined: the list is replaced. */
+  /**
+   * The item field by which a strategic merge patch merges the list, or `set`. Undefined: the list
+   * is replaced.
+   */
   readonly mergeKey: string | undefined;
-  /** How server-side apply merges the value: as a set, as a whole, or as a list with these keys. Undefined: its type decides. */
+  /**
+   * How server-side apply merges the value: as a set, as a whole, or as a list with these keys.
+   * Undefined: its type decides.
+   */
   readonly ownedBy: "set" | "atomic" | readonly string[] | undefined;
 }
 
-/** Each type's line in the generated data: `number:name:type:mergeKey:ownedBy` for each field. Lines are parsed on first use. */
+/**
+ * Each type's line in the generated data: `number:name:type:mergeKey:ownedBy` for each field. Lines
+ * are parsed on first use.
+ */
 const texts = new Map<string, string>(
   `${coreTypes}${otherTypes}`
     .split("\n")
@@ -52,7 +64,9 @@ export function fieldsOf(type: string): readonly Field[] | undefined {
 
 const byName = new Map<string, ReadonlyMap<string, Field>>();
 
-/** The fields of a type by JSON name, with inlined structs expanded; undefined for an unknown type. */
+/**
+ * The fields of a type by JSON name, with inlined structs expanded; undefined for an unknown type.
+ */
 export function jsonFieldsOf(type: string): ReadonlyMap<string, Field> | undefined {
   const fields = fieldsOf(type);
   if (fields === undefined) return undefined;

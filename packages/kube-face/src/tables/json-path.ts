@@ -25,7 +25,9 @@ const comparisons: Readonly<Record<string, (order: number) => boolean>> = {
   ">=": (order) => order >= 0,
 };
 
-/** Returns a function that finds the path's first match, or undefined if a step is not supported. */
+/**
+ * Returns a function that finds the path's first match, or undefined if a step is not supported.
+ */
 export function compileJsonPath(path: string): ((root: Json) => Json | undefined) | undefined {
   const parsed = parse(path);
   return "steps" in parsed ? (root) => firstMatch(parsed.steps, root) : undefined;

@@ -40,7 +40,10 @@ const scaleColumns: readonly Column[] = [
   age,
 ];
 
-/** @param include How much of its object each row carries: `None`, `Metadata` (the default) or `Object`. */
+/**
+ * @param include How much of its object each row carries: `None`, `Metadata` (the default) or
+ *   `Object`.
+ */
 export function tableOf(
   kind: Kind,
   objects: readonly JsonObject[],

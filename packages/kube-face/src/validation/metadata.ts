@@ -11,7 +11,10 @@ import { forbiddenField, invalidValue, required, tooLong } from "./problems.ts";
 const maxAnnotationBytes = 256 * 1024;
 const standardFinalizers = new Set(["kubernetes", "orphan", "foregroundDeletion"]);
 
-/** Checks only the fields that changed, so that an object which was stored under weaker checks can still be edited. */
+/**
+ * Checks only the fields that changed, so that an object which was stored under weaker checks can
+ * still be edited.
+ */
 export function checkMetadata(
   kind: Kind,
   object: JsonObject,

@@ -15,7 +15,10 @@ import {
   type Problems,
 } from "./problems.ts";
 
-/** @param claims The names of a StatefulSet's claim templates, which containers can mount like volumes. */
+/**
+ * @param claims The names of a StatefulSet's claim templates, which containers can mount like
+ *   volumes.
+ */
 export function checkPodSpec(
   spec: Json | undefined,
   path: string,

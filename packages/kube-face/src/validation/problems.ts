@@ -1,4 +1,6 @@
-/** Builds field errors with kube-apiserver's wording, which people search for and programs match. */
+/**
+ * Builds field errors with kube-apiserver's wording, which people search for and programs match.
+ */
 
 import type { InvalidField } from "../http/api-error.ts";
 import { canonicalJson, isSame, type Json, type JsonObject, plainText } from "../values/json.ts";

@@ -1,4 +1,7 @@
-/** Validates objects as kube-apiserver does, for the common mistakes: names, required fields, selectors and immutable fields. */
+/**
+ * Validates objects as kube-apiserver does, for the common mistakes: names, required fields,
+ * selectors and immutable fields.
+ */
 
 import type { InvalidField } from "../http/api-error.ts";
 import type { Kind } from "../kinds/kind.ts";
@@ -71,7 +74,9 @@ async function validateContent(
   return { problems: [...problems, ...changes], warnings: [] };
 }
 
-/** A problem that the stored object already has does not keep it from being changed in other fields. */
+/**
+ * A problem that the stored object already has does not keep it from being changed in other fields.
+ */
 function newProblems(
   check: Check | undefined,
   object: JsonObject,

@@ -22,8 +22,9 @@ const exact = JSON as unknown as {
 };
 
 /**
- * Matches a number that may lose precision or change its notation when it is parsed as a double. It must stand where a
- * value can start, so that the digits of a uid or a hash do not select the slow parser.
+ * Matches a number that may lose precision or change its notation when it is parsed as a double. It
+ * must stand where a value can start, so that the digits of a uid or a hash do not select the slow
+ * parser.
  */
 const longNumber = /(?:^|[\s:,[])-?(?:\d{16}|\d+\.\d{15}|[\d.]+[eE]|[\d.]{17})/;
 
@@ -90,7 +91,10 @@ export function omit(object: JsonObject, ...names: readonly string[]): JsonObjec
   return rest;
 }
 
-/** Requests cannot have a field named `__proto__`, but a manifest that was written to the store directly can. */
+/**
+ * Requests cannot have a field named `__proto__`, but a manifest that was written to the store
+ * directly can.
+ */
 function setField(object: JsonObject, name: string, value: Json | undefined): void {
   if (name !== "__proto__") object[name] = value;
   else
@@ -125,7 +129,10 @@ export function mapValues(
   return result;
 }
 
-/** Returns a copy of a Kubernetes object with these fields set in its metadata. An undefined value removes the field. */
+/**
+ * Returns a copy of a Kubernetes object with these fields set in its metadata. An undefined value
+ * removes the field.
+ */
 export function withMetadata(object: JsonObject, fields: JsonObject): JsonObject {
   const { metadata } = object;
   // `delete` would turn the copy into a hash table, which makes every later use of it slower.

@@ -15,7 +15,10 @@ export function tooDeep(): UnsafeValueError {
   return new UnsafeValueError(`nesting is deeper than the limit of ${maxDepth} levels`);
 }
 
-/** Assigning to `__proto__` would change a JavaScript object's prototype. No API field has that name. */
+/**
+ * Assigning to `__proto__` would change a JavaScript object's prototype. No API field has that
+ * name.
+ */
 export function checkKey(key: string): void {
   if (key === "__proto__") throw new UnsafeValueError('"__proto__" is not allowed as a field name');
 }

@@ -16,7 +16,10 @@ export function amountOf(quantity: Json | undefined): number {
   return Number((Number(number) * 1_000 ** (decimal.indexOf(suffix) - 3)).toPrecision(15));
 }
 
-/** The canonical form: an integer with the largest possible suffix. `0.5` becomes `500m`, and `1024Mi` becomes `1Gi`. */
+/**
+ * The canonical form: an integer with the largest possible suffix. `0.5` becomes `500m`, and
+ * `1024Mi` becomes `1Gi`.
+ */
 export function canonicalQuantity(quantity: Json): string {
   const text = plainText(quantity);
   const amount = amountOf(text);

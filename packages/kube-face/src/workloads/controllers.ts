@@ -1,8 +1,14 @@
-/** Knows whether kube-controller-manager is connected. Without it, a Deployment or a Job starts no Pods. */
+/**
+ * Knows whether kube-controller-manager is connected. Without it, a Deployment or a Job starts no
+ * Pods.
+ */
 
 import type { Writable } from "node:stream";
 
-/** The kinds whose Pods kube-controller-manager creates on a host without Nodes, as the store's references spell them. */
+/**
+ * The kinds whose Pods kube-controller-manager creates on a host without Nodes, as the store's
+ * references spell them.
+ */
 export const workloadKinds: readonly string[] = [
   "CronJob",
   "Deployment",
@@ -27,7 +33,8 @@ export class Controllers {
 
   /** Counts a watch until its stream closes, if it is from kube-controller-manager. */
   noteWatch(userAgent: string | undefined, output: Writable): void {
-    // The user agent starts with the name of the program's file, which may have been renamed, and ends with the component.
+    // The user agent starts with the name of the program's file, which may have been renamed, and
+    // ends with the component.
     const isController = /^kube-controller-manager|\/shared-informers$/.test(userAgent ?? "");
     if (!isController || output.destroyed) return;
     this.#watches++;

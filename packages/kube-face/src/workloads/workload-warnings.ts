@@ -1,4 +1,7 @@
-/** Warns about a Deployment or another workload whose Pods would not run. Its controller would report that only in an Event. */
+/**
+ * Warns about a Deployment or another workload whose Pods would not run. Its controller would
+ * report that only in an Event.
+ */
 
 import { notStored } from "../cache/cached-object.ts";
 import { ApiError } from "../http/api-error.ts";

@@ -1,4 +1,6 @@
-/** kubectl prints the same for this server, over each kind of store, as for a real kube-apiserver. */
+/**
+ * kubectl prints the same for this server, over each kind of store, as for a real kube-apiserver.
+ */
 
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -57,9 +59,10 @@ const everyStore: OpenStores = async (endpoints) => {
 const fewStores = isSoak ? everyStore : inMemory;
 
 /*
- * A script has one command a line. `# differs: why` marks one that is known to print something else. `await` marks one that is
- * not compared but repeated until it succeeds: the real server publishes a new kind in the background. Scripts do not show the
- * events of Services, because the real server's address controller writes some when its own cache is late.
+ * A script has one command a line. `# differs: why` marks one that is known to print something
+ * else. `await` marks one that is not compared but repeated until it succeeds: the real server
+ * publishes a new kind in the background. Scripts do not show the events of Services, because the
+ * real server's address controller writes some when its own cache is late.
  */
 describe.skipIf(!client || !server || !store)("kubectl on a face", () => {
   test.each([

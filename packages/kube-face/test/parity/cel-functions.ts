@@ -4,7 +4,9 @@ import { expect, test } from "vitest";
 import { listAt, textAt } from "../../src/values/read.ts";
 import type { Client } from "./client.ts";
 
-/** A rule, and the strings that it accepts and refuses. A rule refuses a string if it fails on it. */
+/**
+ * A rule, and the strings that it accepts and refuses. A rule refuses a string if it fails on it.
+ */
 const cases: readonly (readonly [
   rule: string,
   accepted: readonly string[],

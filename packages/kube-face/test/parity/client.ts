@@ -76,7 +76,10 @@ export class Client {
     return name;
   }
 
-  /** Defines a kind in example.com, waits until it is served, and returns its collection in `default`. */
+  /**
+   * Defines a kind in example.com, waits until it is served, and returns its collection in
+   * `default`.
+   */
   async define(kind: string, spec?: object, version?: object): Promise<string> {
     await this.ok("POST", definitions, definition(kind, spec, version));
     const path = `/apis/example.com/v1/namespaces/default/${kind.toLowerCase()}s`;

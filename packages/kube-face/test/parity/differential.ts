@@ -1,4 +1,7 @@
-/** Random applies, updates and patches from three managers must give the same objects, owners and conflicts on both servers. */
+/**
+ * Random applies, updates and patches from three managers must give the same objects, owners and
+ * conflicts on both servers.
+ */
 
 import fc from "fast-check";
 import { beforeAll, expect, test } from "vitest";
@@ -106,7 +109,10 @@ async function run(client: Client, subject: Subject, name: string, step: Step): 
   return requests[step.verb]();
 }
 
-/** Drops what differs between any two servers: uids, versions, addresses and times. Entries are ordered by time, so they are sorted. */
+/**
+ * Drops what differs between any two servers: uids, versions, addresses and times. Entries are
+ * ordered by time, so they are sorted.
+ */
 function comparable(reply: Reply, object: JsonObject): unknown {
   const owners = listAt(object, "metadata", "managedFields")
     .filter(isObject)
@@ -168,7 +174,8 @@ export function differentialTests(simulated: Client, real: Client): void {
           await real.send("DELETE", path);
         }
       });
-      // Shrinking would send thousands of requests. The first difference shows the step that caused it.
+      // Shrinking would send thousands of requests. The first difference shows the step that caused
+      // it.
       await fc.assert(property, { seed, numRuns, endOnFailure: true });
     },
   );

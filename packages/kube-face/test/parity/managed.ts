@@ -1,4 +1,7 @@
-/** In front of a real cluster, this server simulates nothing: it shows the cluster's view and passes writes on. */
+/**
+ * In front of a real cluster, this server simulates nothing: it shows the cluster's view and passes
+ * writes on.
+ */
 
 import { setTimeout as sleep } from "node:timers/promises";
 import { createKubeBackend } from "@engenho/backend-kube";

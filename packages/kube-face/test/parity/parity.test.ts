@@ -1,4 +1,7 @@
-/** The same tests run against this server and against a real kube-apiserver, which decides what is correct. */
+/**
+ * The same tests run against this server and against a real kube-apiserver, which decides what is
+ * correct.
+ */
 
 import { createInMemoryBackend } from "@engenho/sdk";
 import { etcd, kubeApiserver, serverForTests, startControlPlane } from "@engenho/testbed";

@@ -1,4 +1,7 @@
-/** Generators of objects and patches for the differential test. Their values are few, so that writers often collide. */
+/**
+ * Generators of objects and patches for the differential test. Their values are few, so that
+ * writers often collide.
+ */
 
 import fc from "fast-check";
 import type { Json, JsonObject } from "../../src/values/json.ts";
@@ -105,7 +108,10 @@ const gizmoSpec = someOf({
   free: someOf({ a: text, deep: someOf({ b: text }) }),
 });
 
-/** Patches for a list with this merge key. They delete, replace and reorder items, and can repeat a key. */
+/**
+ * Patches for a list with this merge key. They delete, replace and reorder items, and can repeat a
+ * key.
+ */
 function listPatches(
   field: string,
   key: string,

@@ -1,4 +1,7 @@
-/** A driver that behaves like a system that runs Pods. The test decides when a status changes and when a Pod has stopped. */
+/**
+ * A driver that behaves like a system that runs Pods. The test decides when a status changes and
+ * when a Pod has stopped.
+ */
 
 import {
   BackendError,

@@ -18,7 +18,8 @@ import { placeOf } from "./manifest-text.ts";
  *   syntax error.
  *
  * @example
- * jobReference(encode('job "web" {\n  namespace = "shop"\n}\n')); // { kind: "Job", name: "web", namespace: "shop" }
+ * jobReference(encode('job "web" {\n  namespace = "shop"\n}\n'));
+ * // { kind: "Job", name: "web", namespace: "shop" }
  */
 export function jobReference(body: Uint8Array): ResourceRef {
   const finder = new JobFinder(new HclText(body));

@@ -14,7 +14,8 @@ import { DecimalNumber, type ManifestValue } from "./manifest-value.ts";
  * @throws BackendError `invalid_manifest`, with `field` set if one field is the cause.
  *
  * @example
- * manifestReference(readJson(body)); // { kind: "Service.serving.knative.dev", name: "web", namespace: "shop" }
+ * manifestReference(readJson(body));
+ * // { kind: "Service.serving.knative.dev", name: "web", namespace: "shop" }
  */
 export function manifestReference(manifest: ManifestValue): ResourceRef {
   if (!(manifest instanceof Map)) {

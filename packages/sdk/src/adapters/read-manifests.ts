@@ -35,7 +35,8 @@ export interface FileManifest {
  *   line.
  *
  * @example
- * for (const { body } of readManifests(await readFile("shop.yaml"), "yaml")) await store.apply("yaml", body);
+ * for (const { body } of readManifests(await readFile("shop.yaml"), "yaml"))
+ *   await store.apply("yaml", body);
  */
 export function readManifests(bytes: Uint8Array, format: "yaml" | "json"): FileManifest[] {
   if (!isBytes(bytes)) throw new TypeError("bytes must be a Uint8Array");

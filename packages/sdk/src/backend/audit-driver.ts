@@ -1,6 +1,6 @@
 /**
- * A private hook for the conformance suite. Reads come from the cache, so without it the suite could
- * not tell a working driver from one that stores nothing.
+ * A private hook for the conformance suite. Reads come from the cache, so without it the suite
+ * could not tell a working driver from one that stores nothing.
  */
 
 import type { ResourceRef, StoreBackend } from "../contract/index.ts";
@@ -16,9 +16,9 @@ interface AuditedEntry {
 }
 
 /**
- * Adds the hook, which calls `read` or else `load` and changes nothing. It is only for drivers without
- * `changes`. The others may assume that a second `load` follows a gap, and their cache is filled from
- * the system anyway.
+ * Adds the hook, which calls `read` or else `load` and changes nothing. It is only for drivers
+ * without `changes`. The others may assume that a second `load` follows a gap, and their cache is
+ * filled from the system anyway.
  */
 export function addDriverAudit(
   backend: StoreBackend,

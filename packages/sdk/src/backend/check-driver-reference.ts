@@ -3,8 +3,8 @@
 import { BackendError, type ResourceRef } from "../contract/index.ts";
 
 /**
- * Checks the types of a reference's fields. SQL and JSON sources often yield `namespace: null`, which
- * matches no cached resource, so a change with it would be lost silently.
+ * Checks the types of a reference's fields. SQL and JSON sources often yield `namespace: null`,
+ * which matches no cached resource, so a change with it would be lost silently.
  *
  * @throws BackendError `internal`, with `field` set.
  */

@@ -14,11 +14,14 @@ const foreignObject = Symbol.for("engenho.error.foreignObject");
  * this store. The caller gets a non-retryable `conflict` at once, whereas the SDK retries an
  * ordinary `conflict`.
  *
- * By convention, a backend's `adopt: true` option takes over such objects. Mention it in the message.
+ * By convention, a backend's `adopt: true` option takes over such objects. Mention it in the
+ * message.
  *
  * @example
  * if (found !== undefined && !isOurs(found) && !adopt)
- *   throw new ForeignObjectError(`unit ${name} belongs to another owner; set adopt: true to take it over`);
+ *   throw new ForeignObjectError(
+ *     `unit ${name} belongs to another owner; set adopt: true to take it over`,
+ *   );
  */
 export class ForeignObjectError extends BackendError {
   /**
@@ -45,7 +48,8 @@ export class ForeignObjectError extends BackendError {
  * operation is `unavailable`, with the first such error as its cause, until the store is reopened.
  *
  * @example
- * if (this.#failure !== undefined) throw new StoreFailedError(this.#failure.message, { outcome: "none" });
+ * if (this.#failure !== undefined)
+ *   throw new StoreFailedError(this.#failure.message, { outcome: "none" });
  */
 export class StoreFailedError extends Error {
   /** Always `StoreFailedError`. */

@@ -46,9 +46,9 @@ export interface Driver {
   close(): Promise<void>;
 
   /**
-   * Streams every change after `from`, including this handle's own, until the signal is aborted. The
-   * stream must reach every position that the driver has returned; yield an empty event if nothing
-   * changed. The SDK reconnects when it ends or throws.
+   * Streams every change after `from`, including this handle's own, until the signal is aborted.
+   * The stream must reach every position that the driver has returned; yield an empty event if
+   * nothing changed. The SDK reconnects when it ends or throws.
    */
   changes?(from: Position, signal: AbortSignal): Promise<AsyncIterable<FeedEvent>>;
   /**
@@ -69,13 +69,15 @@ export interface Driver {
   read?(ref: ResourceRef): Promise<LoadedEntry | undefined>;
   /**
    * Throws, usually `invalid_manifest`, if the system would reject this entry. A restore checks all
-   * of its writes before making any, and passes the whole snapshot as `restored`. `validate` calls it
-   * without a write.
+   * of its writes before making any, and passes the whole snapshot as `restored`. `validate` calls
+   * it without a write.
    */
   check?(entry: StoredEntry, restored?: readonly StoredEntry[], warn?: Warn): Promise<void> | void;
   /** Makes an already stored entry durable. Called before an apply is reported as `unchanged`. */
   confirm?(entry: StoredEntry, warn?: Warn): Promise<void>;
-  /** Returns a never-used revision for the envelope about to be put. Default: the SDK creates one. */
+  /**
+   * Returns a never-used revision for the envelope about to be put. Default: the SDK creates one.
+   */
   mintRevision?(envelope: Uint8Array): Revision;
 
   /**
@@ -83,7 +85,9 @@ export interface Driver {
    * Without it, a restore writes entry by entry.
    */
   replaceAll?(entries: readonly StoredEntry[]): Promise<Written | void>;
-  /** Ranks resources for an entry-by-entry restore. Lower ranks are written first and removed last. */
+  /**
+   * Ranks resources for an entry-by-entry restore. Lower ranks are written first and removed last.
+   */
   restoreOrder?(ref: ResourceRef, restored?: readonly StoredEntry[]): number;
   /**
    * Returns the candidates that an entry-by-entry restore must keep, because removing them would
@@ -105,9 +109,9 @@ export interface Driver {
     options?: Pick<LiveOptions, "statusOnly">,
   ): Promise<Omit<LiveState, "ref"> | undefined>;
   /**
-   * Returns a stored resource's output. Stop reading when the signal is aborted, which happens at the end of every stream.
-   * Throw `unsupported` for a kind without logs, and `invalid_reference` for a container that is not named, unknown or not
-   * started yet.
+   * Returns a stored resource's output. Stop reading when the signal is aborted, which happens at
+   * the end of every stream. Throw `unsupported` for a kind without logs, and `invalid_reference`
+   * for a container that is not named, unknown or not started yet.
    */
   logs?(
     ref: ResourceRef,
@@ -157,30 +161,38 @@ export interface LoadedStore {
 }
 
 /**
- * What a write must find in the system: a revision, `"absent"`, or anything (undefined). The SDK has
- * already checked it against its cache, so ignore it unless other clients write to the system.
+ * What a write must find in the system: a revision, `"absent"`, or anything (undefined). The SDK
+ * has already checked it against its cache, so ignore it unless other clients write to the system.
  *
- * Otherwise check it atomically with the write, and throw `conflict` on a mismatch. With `sync`, the
- * SDK passes its cached revision even for an unconditional write, and retries after a conflict. A
- * write that timed out and arrives late must still be subject to this check.
+ * Otherwise check it atomically with the write, and throw `conflict` on a mismatch. With `sync`,
+ * the SDK passes its cached revision even for an unconditional write, and retries after a conflict.
+ * A write that timed out and arrives late must still be subject to this check.
  */
 export type Expected = Revision | "absent" | undefined;
 
-/** Adds a line to the `warnings` of the current apply or validation, for example about a field that has no effect. */
+/**
+ * Adds a line to the `warnings` of the current apply or validation, for example about a field that
+ * has no effect.
+ */
 export type Warn = (warning: string) => void;
 
 /** The result of a successful write. Only drivers with `changes` have to return one. */
 export interface Written {
-  /** Lines for the user, such as a unit that did not start. They become the apply's `warnings`. Default: none. */
+  /**
+   * Lines for the user, such as a unit that did not start. They become the apply's `warnings`.
+   * Default: none.
+   */
   readonly warnings?: readonly string[] | undefined;
   /** The position of the stream event that contains this write. Required with `changes`. */
   readonly position?: Position;
   /**
-   * The position immediately before this write, if nothing else happened in between. The SDK can then
-   * acknowledge the write without waiting for its event.
+   * The position immediately before this write, if nothing else happened in between. The SDK can
+   * then acknowledge the write without waiting for its event.
    */
   readonly previous?: Position | undefined;
-  /** The revision that the system assigned. Omit it if the system stores the one passed to `put`. */
+  /**
+   * The revision that the system assigned. Omit it if the system stores the one passed to `put`.
+   */
   readonly revision?: Revision;
   /**
    * Whether an entry existed before this write. Set it if `expected` was undefined, because the
@@ -194,8 +206,8 @@ export interface RemoveOptions {
   /** If false, report an unfinished delete as `pending` at once instead of waiting for it. */
   readonly wait: boolean;
   /**
-   * How long a running resource gets to stop, in whole seconds, if the caller overrides the manifest. With it, `remove`
-   * can be called again while the delete is pending, to shorten it.
+   * How long a running resource gets to stop, in whole seconds, if the caller overrides the
+   * manifest. With it, `remove` can be called again while the delete is pending, to shorten it.
    */
   readonly gracePeriodSeconds?: number;
 }

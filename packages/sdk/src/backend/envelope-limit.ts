@@ -2,7 +2,9 @@
 
 import type { Capabilities } from "../contract/index.ts";
 
-/** What an envelope adds to a manifest: three fields of 253 four-byte characters, and the format. */
+/**
+ * What an envelope adds to a manifest: three fields of 253 four-byte characters, and the format.
+ */
 const overheadBytes = 4_096;
 
 /**

@@ -18,7 +18,8 @@ export async function listResources(
 ): Promise<ResourceList> {
   const { labelSelector, limit, after, atPosition, signal } = options;
   const { broadcaster, renderer, slices } = state;
-  // A watch cannot continue from an earlier state, so that list gets the cursor that causes a reset.
+  // A watch cannot continue from an earlier state, so that list gets the cursor that causes a
+  // reset.
   const cursor = atPosition === undefined ? broadcaster.cursor : broadcaster.replayCursor;
   const position = atPosition === undefined ? state.position : BigInt(atPosition);
   const cache =

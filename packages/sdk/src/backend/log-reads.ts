@@ -59,7 +59,10 @@ export class LogReads {
   }
 }
 
-/** Wraps a driver's chunks so that `ending` ends a pending `next`, which an async generator does not do. */
+/**
+ * Wraps a driver's chunks so that `ending` ends a pending `next`, which an async generator does not
+ * do.
+ */
 function logStream(
   chunks: AsyncIterable<Uint8Array>,
   ending: AbortController,

@@ -15,7 +15,9 @@ export interface StoredEntry {
   readonly revision: Revision;
 }
 
-/** One resource, as a driver returns it. The SDK keeps the bytes, so do not modify them afterwards. */
+/**
+ * One resource, as a driver returns it. The SDK keeps the bytes, so do not modify them afterwards.
+ */
 export interface LoadedEntry {
   /**
    * The key that it is stored under. Omit `namespace` for a cluster-scoped resource; null is an

@@ -1,4 +1,6 @@
-/** Extra members of an envelope. Backends store them with the resource and do not interpret them. */
+/**
+ * Extra members of an envelope. Backends store them with the resource and do not interpret them.
+ */
 
 import { CborReader } from "./cbor-reader.ts";
 import { bytesHere, encodeUpToBytes } from "./cbor-writer.ts";
@@ -8,7 +10,8 @@ import { wireReference } from "./wire-reference.ts";
 /**
  * Encodes an envelope with one more member, a byte string. The payload comes last.
  *
- * @param name Four or five ASCII letters, which deterministic CBOR sorts between `ref` and `format`.
+ * @param name Four or five ASCII letters, which deterministic CBOR sorts between `ref` and
+ *   `format`.
  */
 export function encodeEnvelopeWithMember(
   { ref, format, payload }: Envelope,

@@ -99,8 +99,8 @@ export class BackendError extends Error {
   /** Whether the same call may succeed later. */
   readonly retryable: boolean;
   /**
-   * The `createBackend` option whose time limit expired, if the SDK stopped waiting for a driver that
-   * had reported no error. An overloaded machine can cause this.
+   * The `createBackend` option whose time limit expired, if the SDK stopped waiting for a driver
+   * that had reported no error. An overloaded machine can cause this.
    */
   readonly timeLimit?: BackendErrorDetails["timeLimit"];
 

@@ -11,8 +11,8 @@ export type Verb = "apply" | "get" | "list" | "delete" | "watch" | "snapshot" | 
 /**
  * What a backend's system does with the objects of a kind, besides storing them.
  *
- * - `objects`: it validates and merges manifests, allocates uids and addresses, runs finalizers and collects garbage.
- *   A caller must not simulate any of that.
+ * - `objects`: it validates and merges manifests, allocates uids and addresses, runs finalizers and
+ *   collects garbage. A caller must not simulate any of that.
  * - `status`: it only supplies the status, through `live()`.
  */
 export type Managed = "objects" | "status";
@@ -31,7 +31,10 @@ export interface KindDomain {
   readonly scope?: "namespaced" | "cluster";
   /** Used in place of a missing namespace. Default: a missing namespace means cluster-scoped. */
   readonly defaultNamespace?: string;
-  /** A regular expression (`u` flag, anchored at both ends) that names must match. Default: any name. */
+  /**
+   * A regular expression (`u` flag, anchored at both ends) that names must match. Default: any
+   * name.
+   */
   readonly names?: string;
   /** The formats for this kind. Default: the backend's. */
   readonly formats?: readonly ResourceFormat[];
@@ -54,8 +57,8 @@ export interface KindDomain {
     readonly managed?: Managed;
   }[];
   /**
-   * The kinds that the system reads from the same store to run this one, as a Pod uses ConfigMaps. A mix reports routes
-   * that separate them. Default: none.
+   * The kinds that the system reads from the same store to run this one, as a Pod uses ConfigMaps.
+   * A mix reports routes that separate them. Default: none.
    */
   readonly uses?: readonly string[];
 }
@@ -122,11 +125,15 @@ export interface Capabilities {
    * Default: false.
    */
   readonly selection?: boolean;
-  /** The namespace that a command should use when neither the manifest nor the user names one. Default: the command's own. */
+  /**
+   * The namespace that a command should use when neither the manifest nor the user names one.
+   * Default: the command's own.
+   */
   readonly defaultNamespace?: string;
   /**
-   * The namespace that the store itself gives to a reference without one, if its kind is one of Kubernetes' namespaced kinds and
-   * has no entry of its own in `kinds`. `createBackend` sets it from its `defaultNamespace` option. Default: none.
+   * The namespace that the store itself gives to a reference without one, if its kind is one of
+   * Kubernetes' namespaced kinds and has no entry of its own in `kinds`. `createBackend` sets it
+   * from its `defaultNamespace` option. Default: none.
    */
   readonly implicitNamespace?: string;
 }

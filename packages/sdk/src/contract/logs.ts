@@ -20,7 +20,10 @@ export interface LogSelection {
 
 /** Options of logs. */
 export interface LogOptions extends LogSelection {
-  /** Cancels the call, which then rejects with `aborted`. Once the call has resolved, it ends the iteration. */
+  /**
+   * Cancels the call, which then rejects with `aborted`. Once the call has resolved, it ends the
+   * iteration.
+   */
   readonly signal?: AbortSignal;
 }
 

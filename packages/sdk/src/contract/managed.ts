@@ -32,8 +32,8 @@ export interface RemovalPlan {
   /** The resources that must exist afterwards. */
   readonly staying: readonly ResourceRef[];
   /**
-   * The snapshot's entries that are still to be written. A restore writes before it removes, and the new content can name
-   * other owners than the stored one. Default: none.
+   * The snapshot's entries that are still to be written. A restore writes before it removes, and
+   * the new content can name other owners than the stored one. Default: none.
    */
   readonly writing?: readonly {
     /** The resource to write. */
@@ -43,7 +43,9 @@ export interface RemovalPlan {
   }[];
 }
 
-/** A resource that a restore does not remove, because the system would delete other objects with it. */
+/**
+ * A resource that a restore does not remove, because the system would delete other objects with it.
+ */
 export interface KeptResource {
   /** The resource that is kept. */
   readonly ref: ResourceRef;
@@ -52,11 +54,14 @@ export interface KeptResource {
 }
 
 /**
- * What the backend's system manages of a kind, or undefined if the backend only stores its manifests.
+ * What the backend's system manages of a kind, or undefined if the backend only stores its
+ * manifests.
  *
- * @param namespace The object's namespace. It matters in a mix that routes namespaces to different backends.
+ * @param namespace The object's namespace. It matters in a mix that routes namespaces to different
+ *   backends.
  * @example
- * if (managedBy(store.capabilities, "Service", "shop") === "objects") console.log(await store.live?.(ref));
+ * if (managedBy(store.capabilities, "Service", "shop") === "objects")
+ *   console.log(await store.live?.(ref));
  */
 export function managedBy(
   { kinds }: Pick<Capabilities, "kinds">,

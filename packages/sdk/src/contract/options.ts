@@ -11,8 +11,8 @@ export interface ReadOptions {
 /** Options of live. */
 export interface LiveOptions extends ReadOptions {
   /**
-   * If true, the backend may leave everything but `status` and `metadata` out of the result's `object`. Set it when you poll.
-   * Default: false.
+   * If true, the backend may leave everything but `status` and `metadata` out of the result's
+   * `object`. Set it when you poll. Default: false.
    */
   readonly statusOnly?: boolean;
 }
@@ -26,20 +26,24 @@ export interface RestoreOptions extends ReadOptions {
    */
   readonly copy?: boolean;
   /**
-   * Called for each resource that the snapshot lacks but the restore keeps, because the system would delete other objects
-   * with it: for example, a Namespace in a cluster that still holds objects. The restore still succeeds.
+   * Called for each resource that the snapshot lacks but the restore keeps, because the system
+   * would delete other objects with it: for example, a Namespace in a cluster that still holds
+   * objects. The restore still succeeds.
    */
   readonly onKept?: (ref: ResourceRef, reason: string) => void;
   /**
-   * Called, before anything is written, with each warning about an entry, such as a claim that will not get its volume back.
-   * The line starts with the resource.
+   * Called, before anything is written, with each warning about an entry, such as a claim that will
+   * not get its volume back. The line starts with the resource.
    */
   readonly onWarning?: (warning: string) => void;
 }
 
 /** Options for list. `labelSelector`, `limit` and `after` require the `selection` capability. */
 export interface ListOptions extends ReadOptions {
-  /** Only manifests whose `metadata.labels` match, as with `kubectl get -l`: `app=web,tier in (a, b),!old`. */
+  /**
+   * Only manifests whose `metadata.labels` match, as with `kubectl get -l`:
+   * `app=web,tier in (a, b),!old`.
+   */
   readonly labelSelector?: string;
   /** The maximum number of items. The result's `more` field says whether others follow. */
   readonly limit?: number;
@@ -49,8 +53,8 @@ export interface ListOptions extends ReadOptions {
    */
   readonly after?: ResourceRef;
   /**
-   * Lists the resources as they were at this earlier position. A store that does not have that state
-   * rejects with `unsupported`, or ignores the option, which the result's `position` shows.
+   * Lists the resources as they were at this earlier position. A store that does not have that
+   * state rejects with `unsupported`, or ignores the option, which the result's `position` shows.
    */
   readonly atPosition?: string;
 }
@@ -72,13 +76,15 @@ export interface WriteOptions {
 /** Options of delete. */
 export interface DeleteOptions extends WriteOptions {
   /**
-   * With false, a delete that the system has accepted but not finished rejects at once with `timeout` and outcome
-   * `pending`. A backend may ignore it. Default true: wait for the backend's time limit first.
+   * With false, a delete that the system has accepted but not finished rejects at once with
+   * `timeout` and outcome `pending`. A backend may ignore it. Default true: wait for the backend's
+   * time limit first.
    */
   readonly wait?: boolean;
   /**
-   * How long a running resource gets to stop before it is killed, in whole seconds. A backend may ignore it. It can also
-   * shorten a pending delete, which refuses every other write. Default: what the manifest says.
+   * How long a running resource gets to stop before it is killed, in whole seconds. A backend may
+   * ignore it. It can also shorten a pending delete, which refuses every other write. Default: what
+   * the manifest says.
    */
   readonly gracePeriodSeconds?: number;
 }

@@ -85,7 +85,10 @@ export interface ApplyResult {
   readonly operation: "created" | "replaced" | "unchanged";
   /** The revision that is stored now. */
   readonly revision: Revision;
-  /** What the user should know although the manifest was accepted, one line each. Absent if there is nothing. */
+  /**
+   * What the user should know although the manifest was accepted, one line each. Absent if there is
+   * nothing.
+   */
   readonly warnings?: readonly string[];
 }
 
@@ -93,6 +96,9 @@ export interface ApplyResult {
 export interface ValidationResult {
   /** The resource that the body declared. */
   readonly ref: ResourceRef;
-  /** As {@link ApplyResult.warnings}. An apply can return more, because some show only when it writes. */
+  /**
+   * As {@link ApplyResult.warnings}. An apply can return more, because some show only when it
+   * writes.
+   */
   readonly warnings?: readonly string[];
 }

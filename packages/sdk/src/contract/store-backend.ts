@@ -128,15 +128,17 @@ export interface StoreBackend extends AsyncDisposable {
   live?(ref: ResourceRef, options?: LiveOptions): Promise<LiveState>;
 
   /**
-   * Reads what a running resource has printed. Only backends whose system runs resources have this method. Rejects with
-   * `not_found` if the resource does not exist, with `unsupported` for a kind without logs, and with `invalid_reference` for
-   * a container that is not named, unknown or not started yet. Closing the store ends the stream. Its errors have no `verb`.
+   * Reads what a running resource has printed. Only backends whose system runs resources have this
+   * method. Rejects with `not_found` if the resource does not exist, with `unsupported` for a kind
+   * without logs, and with `invalid_reference` for a container that is not named, unknown or not
+   * started yet. Closing the store ends the stream. Its errors have no `verb`.
    */
   logs?(ref: ResourceRef, options?: LogOptions): Promise<LogStream>;
 
   /**
-   * Checks a manifest as {@link apply} does, and writes nothing. Rejects with the error that the apply would get for its
-   * content, usually `invalid_manifest`. Every backend from `createBackend` has it.
+   * Checks a manifest as {@link apply} does, and writes nothing. Rejects with the error that the
+   * apply would get for its content, usually `invalid_manifest`. Every backend from `createBackend`
+   * has it.
    */
   validate?(
     format: ResourceFormat,
@@ -150,18 +152,21 @@ export interface StoreBackend extends AsyncDisposable {
    */
   kinds?(options?: ReadOptions): Promise<readonly string[]>;
 
-  /** The kinds that the system serves now and this store can hold. Only backends whose system defines the kinds have it. */
+  /**
+   * The kinds that the system serves now and this store can hold. Only backends whose system
+   * defines the kinds have it.
+   */
   apiResources?(options?: ReadOptions): Promise<readonly ApiResource[]>;
 
   /**
-   * Which of `plan.removing` a restore would keep, and why. It changes nothing. A backend without this method keeps
-   * nothing: its restore is exact.
+   * Which of `plan.removing` a restore would keep, and why. It changes nothing. A backend without
+   * this method keeps nothing: its restore is exact.
    */
   wouldKeep?(plan: RemovalPlan, options?: ReadOptions): Promise<readonly KeptResource[]>;
 
   /**
-   * Fails as `restore` would before its first write, and otherwise returns its warnings. It changes nothing. Only backends whose
-   * system checks entries have it.
+   * Fails as `restore` would before its first write, and otherwise returns its warnings. It changes
+   * nothing. Only backends whose system checks entries have it.
    */
   validateRestore?(snapshot: Uint8Array, options?: ReadOptions): Promise<readonly string[]>;
 

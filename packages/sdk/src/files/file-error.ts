@@ -45,7 +45,8 @@ const codes: Readonly<Record<string, readonly [code: ErrorCode, description: str
  *
  * @example
  * const record = await readFile(path).catch((error: unknown) => {
- *   throw fileError(error, `read ${path}`); // [permission_denied] cannot read …: permission denied (EACCES)
+ *   throw fileError(error, `read ${path}`);
+ *   // [permission_denied] cannot read …: permission denied (EACCES)
  * });
  */
 export function fileError(

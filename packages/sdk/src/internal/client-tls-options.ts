@@ -25,7 +25,8 @@ export function clientTlsOptions(host: string, options: ConnectionOptions): Conn
   const ca = options.ca
     ? [options.ca].flat().flatMap(certificatesIn)
     : [...new Set([...tls.getCACertificates("default"), ...tls.getCACertificates("system")])];
-  // OpenSSL's level 1 is Go's rule for certificates. A level in Node's own settings comes later, and wins.
+  // OpenSSL's level 1 is Go's rule for certificates. A level in Node's own settings comes later,
+  // and wins.
   const ciphers = `@SECLEVEL=1:${tls.DEFAULT_CIPHERS}`;
   const context = { ciphers, ...options, ca, allowPartialTrustChain: true };
   // That level would also allow a weak key exchange, which Go does not have.

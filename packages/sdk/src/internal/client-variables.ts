@@ -1,4 +1,7 @@
-/** The environment variables of other systems' clients: their syntax, and a warning for those that have no effect here. */
+/**
+ * The environment variables of other systems' clients: their syntax, and a warning for those that
+ * have no effect here.
+ */
 
 import process from "node:process";
 
@@ -6,7 +9,10 @@ type Environment = Readonly<Record<string, string | undefined>>;
 
 const warned = new Set<string>();
 
-/** Emits the process warning `ENGENHO_IGNORED_VARIABLE`, once for each message. It never has the value. */
+/**
+ * Emits the process warning `ENGENHO_IGNORED_VARIABLE`, once for each message. It never has the
+ * value.
+ */
 export function warnOfIgnoredVariable(variable: string, advice: string): void {
   const message = `${variable} is ignored: ${advice}`;
   if (warned.has(message)) return;
@@ -14,7 +20,10 @@ export function warnOfIgnoredVariable(variable: string, advice: string): void {
   process.emitWarning(message, { code: "ENGENHO_IGNORED_VARIABLE" });
 }
 
-/** Reads a variable as Go's `strconv.ParseBool` does. Undefined if it is not set, or has any other text. */
+/**
+ * Reads a variable as Go's `strconv.ParseBool` does. Undefined if it is not set, or has any other
+ * text.
+ */
 export function booleanOfVariable(environment: Environment, variable: string): boolean | undefined {
   const text = environment[variable];
   if (text === undefined || text === "") return undefined;
@@ -24,7 +33,9 @@ export function booleanOfVariable(environment: Environment, variable: string): b
   return undefined;
 }
 
-/** Warns if a Go client would reach this server through a proxy. Our connections are always direct. */
+/**
+ * Warns if a Go client would reach this server through a proxy. Our connections are always direct.
+ */
 export function warnOfIgnoredProxy(environment: Environment, server: URL): void {
   const upperCase = server.protocol === "https:" ? "HTTPS_PROXY" : "HTTP_PROXY";
   const variable = [upperCase, upperCase.toLowerCase()].find((name) => environment[name]);

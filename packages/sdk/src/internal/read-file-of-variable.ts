@@ -6,7 +6,8 @@ import { invalidAddress } from "../plugin/index.ts";
 /**
  * Returns the text of the file that a variable names, or undefined if the variable is not set.
  *
- * @throws BackendError `invalid_reference`. It does not show the value, because users sometimes put the key itself there.
+ * @throws BackendError `invalid_reference`. It does not show the value, because users sometimes put
+ *   the key itself there.
  */
 export function readFileOfVariable(
   environment: Readonly<Record<string, string | undefined>>,

@@ -18,7 +18,10 @@ const memoryDriver: Driver = {
  *
  * @example
  * await using backend = await createInMemoryBackend();
- * await backend.apply("yaml", new TextEncoder().encode("apiVersion: v1\nkind: Pod\nmetadata: {name: a}\n"));
+ * await backend.apply(
+ *   "yaml",
+ *   new TextEncoder().encode("apiVersion: v1\nkind: Pod\nmetadata: {name: a}\n"),
+ * );
  */
 export async function createInMemoryBackend(
   options: Partial<BackendOptions> = {},

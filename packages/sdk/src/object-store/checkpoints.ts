@@ -12,7 +12,10 @@ const requestBytes = 64 * 1024;
 /** A small store gets a checkpoint after 256 small commits. */
 const leastLogBytes = 256 * requestBytes;
 
-/** Only the writer of every 32nd commit considers a checkpoint, so that handles seldom both write one. */
+/**
+ * Only the writer of every 32nd commit considers a checkpoint, so that handles seldom both write
+ * one.
+ */
 const commitsPerCheck = 32;
 
 /** Creates a checkpoint, which allows the removal of the commits up to `floor`. */

@@ -47,8 +47,8 @@ export function planChange(change: Change, expected: Expected): Planner {
 }
 
 /**
- * A commit is planned against the state at one position, and can only be created at the next. So its
- * preconditions hold whenever it arrives, and any other commit at that position cancels it.
+ * A commit is planned against the state at one position, and can only be created at the next. So
+ * its preconditions hold whenever it arrives, and any other commit at that position cancels it.
  */
 export class Committer {
   readonly #parts: CommitterParts;
@@ -126,7 +126,10 @@ export class Committer {
     throw new BackendError("unavailable", "other clients won every race for the log; retry");
   }
 
-  /** Takes about one object's worth of writes from the queue, and rejects those that their plan refuses. */
+  /**
+   * Takes about one object's worth of writes from the queue, and rejects those that their plan
+   * refuses.
+   */
   #takeBatch(state: LogState): Map<Write, Plan> {
     const batch = new Map<Write, Plan>();
     let room = roomIn(this.#parts.requests);
@@ -146,7 +149,10 @@ export class Committer {
     return batch;
   }
 
-  /** Returns false if another commit has the position. An error's outcome says whether it may be in the log. */
+  /**
+   * Returns false if another commit has the position. An error's outcome says whether it may be in
+   * the log.
+   */
   async #append(commit: StoredRecord): Promise<boolean> {
     const { requests, replica } = this.#parts;
     const key = commitKey(commit.position);

@@ -11,9 +11,13 @@ import type { ObjectStore } from "./object-store.ts";
 export interface ObjectStoreOptions extends Omit<BackendOptions, "positions"> {
   /** If false, a store that does not exist is `not_found`. Default: true. */
   readonly create?: boolean | undefined;
-  /** If true, only `list` and `get` are called, and writes are `permission_denied`. Default: false. */
+  /**
+   * If true, only `list` and `get` are called, and writes are `permission_denied`. Default: false.
+   */
   readonly readOnly?: boolean | undefined;
-  /** The longest time between two checks for other clients' writes, in milliseconds. Default: 1,000. */
+  /**
+   * The longest time between two checks for other clients' writes, in milliseconds. Default: 1,000.
+   */
   readonly pollMs?: number | undefined;
 }
 
@@ -21,12 +25,12 @@ const leastObjectBytes = 65_536;
 
 /**
  * Opens a shared, linearizable store with atomic restores. It keeps a log of numbered objects, and
- * needs no lock. Its durability is `process` unless `capabilities` says otherwise. If opening fails,
- * `objects` is closed.
+ * needs no lock. Its durability is `process` unless `capabilities` says otherwise. If opening
+ * fails, `objects` is closed.
  *
  * @throws BackendError `unsupported` if `create` does not refuse an existing key, or if a later
- *   release wrote the store; `corrupt` if an object is damaged or missing. TypeError or RangeError for
- *   invalid arguments.
+ *   release wrote the store; `corrupt` if an object is damaged or missing. TypeError or RangeError
+ *   for invalid arguments.
  *
  * @example
  * const store = await createObjectStoreBackend({ list, get, create, remove }, { name: "s3" });

@@ -51,7 +51,10 @@ export function waitingKey(since: number, id: string, waitMs: number): string {
   return `waiting-${prefixOf(since)}-${id}-${waitMs}`;
 }
 
-/** The objects from some position on. Keys of any other form are not this store's, and are left alone. */
+/**
+ * The objects from some position on. Keys of any other form are not this store's, and are left
+ * alone.
+ */
 export class Listing {
   readonly hasFormat: boolean;
   readonly numbered: NumberedKey[] = [];
@@ -89,7 +92,9 @@ export class Listing {
     return this.numbered.some((one) => one.isCommit && one.position === position);
   }
 
-  /** The keys that a checkpoint with this floor makes unnecessary. A checkpoint at the floor stays. */
+  /**
+   * The keys that a checkpoint with this floor makes unnecessary. A checkpoint at the floor stays.
+   */
   coveredBy(floor: number): string[] {
     return this.numbered
       .filter(({ position, isCommit }) => position < floor || (isCommit && position === floor))

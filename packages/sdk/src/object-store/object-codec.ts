@@ -77,7 +77,10 @@ export function decodeObject(key: string, stored: Uint8Array): StoredObject {
   return { ...header, changes };
 }
 
-/** An upper bound for the bytes that a change adds to an object. JSON needs up to six for a character. */
+/**
+ * An upper bound for the bytes that a change adds to an object. JSON needs up to six for a
+ * character.
+ */
 export function sizeOf({ ref: { kind, namespace = "", name }, envelope }: Change): number {
   return 128 + 6 * (kind.length + namespace.length + name.length) + (envelope?.length ?? 0);
 }

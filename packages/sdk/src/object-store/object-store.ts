@@ -1,11 +1,12 @@
 /** The interface that a backend author implements for an object store. */
 
 /**
- * The objects of one store, such as those under one prefix of a bucket. Keys have up to 80 lower-case
- * letters, digits, `.` and `-`. Every call must see the effect of all calls that finished before it.
+ * The objects of one store, such as those under one prefix of a bucket. Keys have up to 80
+ * lower-case letters, digits, `.` and `-`. Every call must see the effect of all calls that
+ * finished before it.
  *
- * The SDK gives each call a time limit and repeats it after an error, so a client library may resend
- * requests too. Throw a `BackendError` such as `permission_denied` if repeating cannot help.
+ * The SDK gives each call a time limit and repeats it after an error, so a client library may
+ * resend requests too. Throw a `BackendError` such as `permission_denied` if repeating cannot help.
  */
 export interface ObjectStore {
   /** Returns the keys that sort after `after`. It may also return others, which are ignored. */
@@ -22,8 +23,8 @@ export interface ObjectStore {
   /** Releases the client. Called once, also if opening fails. */
   close?(): Promise<void> | void;
   /**
-   * The largest object that the system can store, in bytes; at least 65,536. A manifest can be 36 KiB
-   * smaller than that. Default: no limit.
+   * The largest object that the system can store, in bytes; at least 65,536. A manifest can be 36
+   * KiB smaller than that. Default: no limit.
    */
   readonly maxObjectBytes?: number | undefined;
 }

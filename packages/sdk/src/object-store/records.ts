@@ -39,8 +39,8 @@ export function roomIn({ maxObjectBytes }: Requests): number {
 }
 
 /**
- * Creates the parts of a record, if it needs any. Returns the bytes for `key`: the record exists once
- * that object does.
+ * Creates the parts of a record, if it needs any. Returns the bytes for `key`: the record exists
+ * once that object does.
  */
 export async function prepareRecord(
   requests: Requests,
@@ -56,7 +56,9 @@ export async function prepareRecord(
   return encodeObject({ key, id, history, parts: groups.length, changes: [] });
 }
 
-/** @throws BackendError `corrupt` if an object is damaged or missing. A clean-up may explain that. */
+/**
+ * @throws BackendError `corrupt` if an object is damaged or missing. A clean-up may explain that.
+ */
 export async function readRecord(
   requests: Requests,
   key: string,
@@ -69,7 +71,10 @@ export async function readRecord(
   return { position, id, history, changes: [changes, ...rest].flat() };
 }
 
-/** Runs a task for each index below `count`, at most `limit` at once. It starts none after a failure. */
+/**
+ * Runs a task for each index below `count`, at most `limit` at once. It starts none after a
+ * failure.
+ */
 export async function inParallel<T>(
   count: number,
   limit: number,

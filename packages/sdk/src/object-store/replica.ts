@@ -123,7 +123,8 @@ export class Replica {
     let listing = await list();
     // Some servers assemble a page in steps, and can miss an object that is replaced meanwhile.
     if (!listing.reaches(position)) listing = await list();
-    // After a rollback, this handle's commit lies beyond the end of the log, and would leave a hole.
+    // After a rollback, this handle's commit lies beyond the end of the log, and would leave a
+    // hole.
     if (!listing.reaches(position) && listing.last === created?.position && listing.last > position)
       await this.#requests.remove([commitKey(created.position)]);
     if (!listing.hasFormat) {

@@ -9,7 +9,10 @@ import { BackendError } from "../contract/index.ts";
 import { isBytes } from "../contract/is-bytes.ts";
 import type { ObjectStore } from "./object-store.ts";
 
-/** The time limit of each attempt, in milliseconds. The first is short, to replace a dead connection. */
+/**
+ * The time limit of each attempt, in milliseconds. The first is short, to replace a dead
+ * connection.
+ */
 const timeoutsMs = [4_000, 10_000, 60_000];
 
 /** A large transfer gets more time, at 100 kB per second. */

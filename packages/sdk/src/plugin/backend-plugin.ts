@@ -3,8 +3,8 @@
 import type { ResourceFormat, ResourceRef, StoreBackend } from "../contract/index.ts";
 
 /**
- * Makes a backend usable in `engenho`, in cluster files and in `conformance ADDRESS`. A package exports one under the name
- * `plugin`.
+ * Makes a backend usable in `engenho`, in cluster files and in `conformance ADDRESS`. A package
+ * exports one under the name `plugin`.
  *
  * @example
  * export const plugin: BackendPlugin = {
@@ -22,20 +22,30 @@ export interface BackendPlugin {
   /**
    * Validates an address such as `redis://host/shop?db=2`, and opens nothing.
    *
-   * @throws BackendError `invalid_reference`. The message must not repeat the address, which may hold a password.
+   * @throws BackendError `invalid_reference`. The message must not repeat the address, which may
+   *   hold a password.
    */
   parse(address: string, context: AddressContext): StoreLocation;
   /** Example addresses and what they mean, for `engenho --help` and `engenho doctor`. */
   readonly help?: readonly (readonly [address: string, meaning: string])[];
-  /** Lets the conformance suite create and remove scratch stores. Without it, `conformance ADDRESS` refuses the scheme. */
+  /**
+   * Lets the conformance suite create and remove scratch stores. Without it, `conformance ADDRESS`
+   * refuses the scheme.
+   */
   readonly testing?: PluginTesting;
 }
 
 /** What a plugin needs to interpret an address. */
 export interface AddressContext {
-  /** The directory that relative paths start from: the cluster file's, or else the working directory. */
+  /**
+   * The directory that relative paths start from: the cluster file's, or else the working
+   * directory.
+   */
   readonly base: string;
-  /** The environment variables. Read secrets from here, under the names that the system's own client uses. */
+  /**
+   * The environment variables. Read secrets from here, under the names that the system's own client
+   * uses.
+   */
   readonly environment: Record<string, string | undefined>;
 }
 
@@ -44,15 +54,20 @@ export interface StoreLocation {
   /** Identifies the store: equal for addresses of the same store, and free of secrets. */
   readonly key: string;
   /**
-   * The address's options that are not part of {@link key}, as JSON data without secrets. A cluster file that names one store
-   * twice with different settings is refused. Default: the first address of a store decides.
+   * The address's options that are not part of {@link key}, as JSON data without secrets. A cluster
+   * file that names one store twice with different settings is refused. Default: the first address
+   * of a store decides.
    */
   readonly settings?: Readonly<Record<string, unknown>>;
-  /** True if every `open` creates a separate store, as `memory:` does. Several faces may then use one address. Default: false. */
+  /**
+   * True if every `open` creates a separate store, as `memory:` does. Several faces may then use
+   * one address. Default: false.
+   */
   readonly private?: boolean;
   /**
-   * For a store that holds only some kinds: the address of a second store for all other kinds. Commands then open a mix of
-   * the two, unless a cluster file has routes of its own. Default: other kinds are refused.
+   * For a store that holds only some kinds: the address of a second store for all other kinds.
+   * Commands then open a mix of the two, unless a cluster file has routes of its own. Default:
+   * other kinds are refused.
    */
   readonly otherKinds?: string;
   /**
@@ -75,9 +90,15 @@ export interface TcpEndpoint {
 
 /** How a command opens a store. */
 export interface StoreOpenOptions {
-  /** False for commands that only read: a store that does not exist should then be `not_found`, and not be created. */
+  /**
+   * False for commands that only read: a store that does not exist should then be `not_found`, and
+   * not be created.
+   */
   readonly create: boolean;
-  /** True for commands that never write. Opening must then not repair or start anything, and writes may be refused. Default: false. */
+  /**
+   * True for commands that never write. Opening must then not repair or start anything, and writes
+   * may be refused. Default: false.
+   */
   readonly readOnly?: boolean | undefined;
   /** Pass this on to `createBackend`, unless the system has a default namespace of its own. */
   readonly defaultNamespace: string;
@@ -95,17 +116,31 @@ export interface PluginTesting {
    * @param name Unique for each store: lower-case letters, digits and hyphens.
    */
   scratch(address: string, name: string): string;
-  /** Discards a scratch store's change history and keeps its resources. The suite then checks that gaps are noticed. */
+  /**
+   * Discards a scratch store's change history and keeps its resources. The suite then checks that
+   * gaps are noticed.
+   */
   compact?(address: string): Promise<void>;
   /** Removes a scratch store completely. A store that does not exist is not an error. */
   destroy(address: string): Promise<void>;
-  /** Copies what the system holds for a store at one instant, without its locks. The suite uses the copy as a crash image. */
+  /**
+   * Copies what the system holds for a store at one instant, without its locks. The suite uses the
+   * copy as a crash image.
+   */
   copy?(from: string, to: string): Promise<void>;
-  /** Corrupts what the system holds for one resource of a closed scratch store, so that it can no longer be read. */
+  /**
+   * Corrupts what the system holds for one resource of a closed scratch store, so that it can no
+   * longer be read.
+   */
   truncate?(address: string, ref: ResourceRef): Promise<void>;
-  /** Manifests for a system that validates them, and would refuse the ones that the suite makes up. */
+  /**
+   * Manifests for a system that validates them, and would refuse the ones that the suite makes up.
+   */
   readonly manifest?: {
-    /** Returns a valid manifest for this reference that carries `value`, and `extra` if there is one. */
+    /**
+     * Returns a valid manifest for this reference that carries `value`, and `extra` if there is
+     * one.
+     */
     write(
       request: ResourceRef & Readonly<{ format: ResourceFormat; value: string; extra?: string }>,
     ): string | Uint8Array;

@@ -5,7 +5,8 @@ import { BackendError } from "../contract/index.ts";
 /**
  * Creates the `invalid_reference` error that a plugin's `parse` throws.
  *
- * @param reason What is wrong and what to write instead. Do not include the address, which may hold a password.
+ * @param reason What is wrong and what to write instead. Do not include the address, which may hold
+ *   a password.
  */
 export function invalidAddress(reason: string): BackendError {
   return new BackendError("invalid_reference", reason, { verb: "open", field: "address" });

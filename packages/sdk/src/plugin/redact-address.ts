@@ -10,7 +10,8 @@ interface Split {
 }
 
 /**
- * Returns the address with `***` in place of a user and password, and of parameters whose names suggest a secret.
+ * Returns the address with `***` in place of a user and password, and of parameters whose names
+ * suggest a secret.
  *
  * @example
  * redactAddress("redis://app:hunter2@host/shop?db=2"); // "redis://***@host/shop?db=2"
@@ -23,7 +24,10 @@ export function redactAddress(address: string): string {
   return masked(splitUserInfo(withoutParameters)) ?? withoutParameters;
 }
 
-/** Returns a message without the address's secrets. Use it on errors of client libraries, which often quote a URL. */
+/**
+ * Returns a message without the address's secrets. Use it on errors of client libraries, which
+ * often quote a URL.
+ */
 export function redactMessage(message: string, address: string): string {
   let redacted = message.replaceAll(address, () => redactAddress(address));
   for (const secret of secretsOf(address)) {
@@ -46,7 +50,10 @@ function masked(split: Split | undefined): string | undefined {
   return split && `${split.before}***${split.after}`;
 }
 
-/** Up to the last @, because a password may contain any character. `kube:user@cluster` has no password, and is left alone. */
+/**
+ * Up to the last @, because a password may contain any character. `kube:user@cluster` has no
+ * password, and is left alone.
+ */
 function splitUserInfo(address: string): Split | undefined {
   const at = address.lastIndexOf("@");
   if (at === -1) return undefined;
@@ -65,7 +72,8 @@ function splitUserInfo(address: string): Split | undefined {
 /**
  * Finds `?password=…`, or the `;pwd=…` of a connection string, in the text between two ampersands.
  *
- * @param index The position of that text. Only the first can start with something other than a parameter.
+ * @param index The position of that text. Only the first can start with something other than a
+ *   parameter.
  */
 function splitParameter(part: string, index: number): Split | undefined {
   let start = 0;

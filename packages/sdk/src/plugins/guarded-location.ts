@@ -1,4 +1,6 @@
-/** Calls a plugin's `parse` and `open`, so that its mistakes become one-line errors without secrets. */
+/**
+ * Calls a plugin's `parse` and `open`, so that its mistakes become one-line errors without secrets.
+ */
 
 import { BackendError, type StoreBackend } from "../contract/index.ts";
 import {
@@ -64,7 +66,10 @@ function withAddress(error: unknown, address: string): unknown {
   return new BackendError(code, `${shown}: ${reason}`, details);
 }
 
-/** Returns the same error unless it quotes a secret. The cause is dropped then, because it would quote it too. */
+/**
+ * Returns the same error unless it quotes a secret. The cause is dropped then, because it would
+ * quote it too.
+ */
 function withoutSecrets(error: unknown, address: string): unknown {
   const { code, reason, backend, verb, field, outcome, retryable } = BackendError.from(error);
   const redacted = redactMessage(reason, address);

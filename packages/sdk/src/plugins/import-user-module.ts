@@ -3,18 +3,23 @@
 import { createRequire, registerHooks, type ResolveHookSync } from "node:module";
 import { pathToFileURL } from "node:url";
 
-/** Marks a specifier as "resolve this package from that URL". Node's own API for that is behind a flag. */
+/**
+ * Marks a specifier as "resolve this package from that URL". Node's own API for that is behind a
+ * flag.
+ */
 const RESOLVE_FROM = "engenho-resolve:";
 
 let hasHooks = false;
 let typeScript: Promise<void> | undefined;
 
 /**
- * Imports a module of the user's. If the user's project has no `@engenho/…` package that the module imports, the command's own
- * copy is used. TypeScript stays enabled afterwards, because the module may import more files later.
+ * Imports a module of the user's. If the user's project has no `@engenho/…` package that the module
+ * imports, the command's own copy is used. TypeScript stays enabled afterwards, because the module
+ * may import more files later.
  *
  * @param url The `file:` URL of the module.
- * @param from The `import.meta.url` of a module of the command. The command's package must depend on tsx.
+ * @param from The `import.meta.url` of a module of the command. The command's package must depend
+ *   on tsx.
  */
 export async function importUserModule(
   url: string,
@@ -41,8 +46,8 @@ function isInstalledJavaScript(url: string): boolean {
 }
 
 async function enableTypeScript(from: string): Promise<void> {
-  // Both loaders: outside a package of type "module", Node may load a file as CommonJS. They are imported, not required, because
-  // tsx's CommonJS build cannot register its ESM loader on Node 22.
+  // Both loaders: outside a package of type "module", Node may load a file as CommonJS. They are
+  // imported, not required, because tsx's CommonJS build cannot register its ESM loader on Node 22.
   const urls = ["tsx/cjs/api", "tsx/esm/api"].map((api) => resolvePackage(api, from, from));
   const loaders: readonly { register(): unknown }[] = await Promise.all(
     urls.map((url) => import(url)),

@@ -1,6 +1,6 @@
 /**
- * Finds the plugin for an address, as the commands `engenho` and `conformance` do. It requires Node. A library should import the
- * plugins that it needs instead, so that bundlers can see them.
+ * Finds the plugin for an address, as the commands `engenho` and `conformance` do. It requires
+ * Node. A library should import the plugins that it needs instead, so that bundlers can see them.
  */
 
 export { importUserModule } from "./import-user-module.ts";

@@ -1,4 +1,7 @@
-/** Looks for packages where the command is installed. The working directory and NODE_PATH are never searched. */
+/**
+ * Looks for packages where the command is installed. The working directory and NODE_PATH are never
+ * searched.
+ */
 
 import { existsSync, readdirSync } from "node:fs";
 import { createRequire } from "node:module";
@@ -14,7 +17,10 @@ export function isInstalled(name: string, from: string): boolean {
   );
 }
 
-/** The schemes of all `engenho-backend-<scheme>` packages that a module at the URL `from` can import. */
+/**
+ * The schemes of all `engenho-backend-<scheme>` packages that a module at the URL `from` can
+ * import.
+ */
 export function installedSchemes(from: string): readonly string[] {
   return moduleDirectories(from).flatMap(schemesIn).toSorted();
 }

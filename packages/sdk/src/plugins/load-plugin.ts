@@ -65,7 +65,10 @@ async function importPlugin(
   return await importUserModule(url, from);
 }
 
-/** Finds a module that the user has named: a file, a package's directory, or a package of the project or of the command. */
+/**
+ * Finds a module that the user has named: a file, a package's directory, or a package of the
+ * project or of the command.
+ */
 function locate(module: string, from: string): string {
   const isPath = module.startsWith(".") || isAbsolute(module);
   const stats = statSync(module, { throwIfNoEntry: false });

@@ -14,17 +14,22 @@ import { builtInPackages, isSchemeName, packagePrefix, pathScheme, schemeOf } fr
 
 /** Where a {@link PluginRegistry} looks for plugins. */
 export interface PluginRegistryOptions {
-  /** The `import.meta.url` of a module of the command. Installed packages are resolved from there. */
+  /**
+   * The `import.meta.url` of a module of the command. Installed packages are resolved from there.
+   */
   readonly from: string;
-  /** The values of `--backend`, each `scheme=module`. Paths are relative to the working directory. Default: none. */
+  /**
+   * The values of `--backend`, each `scheme=module`. Paths are relative to the working directory.
+   * Default: none.
+   */
   readonly backends?: readonly string[] | undefined;
   /** Supplies `ENGENHO_BACKENDS`, and is passed to plugins. Default: `process.env`. */
   readonly environment?: Record<string, string | undefined> | undefined;
   /** The directory that relative paths in addresses start from. Default: the working directory. */
   readonly base?: string | undefined;
   /**
-   * Plugins that the command imports itself, by the name of their built-in package. They work in a bundle too. A function
-   * is called when its plugin is needed.
+   * Plugins that the command imports itself, by the name of their built-in package. They work in a
+   * bundle too. A function is called when its plugin is needed.
    */
   readonly imported?: Readonly<Record<string, BackendPlugin | (() => Promise<BackendPlugin>)>>;
 }
@@ -47,15 +52,19 @@ export interface SchemeStatus {
   readonly scheme: string;
   /** Where its plugin comes from. */
   readonly origin: PluginOrigin;
-  /** The plugin, if it loaded. Absent without an {@link error} if a built-in package is not installed. */
+  /**
+   * The plugin, if it loaded. Absent without an {@link error} if a built-in package is not
+   * installed.
+   */
   readonly plugin?: BackendPlugin;
   /** Why the plugin did not load. */
   readonly error?: BackendError;
 }
 
 /**
- * Finds plugins, in this order: `--backend`, `ENGENHO_BACKENDS`, the built-in schemes, an installed package
- * `engenho-backend-<scheme>`, and a driver program of that name on PATH. An address never names code, and nothing is ever installed.
+ * Finds plugins, in this order: `--backend`, `ENGENHO_BACKENDS`, the built-in schemes, an installed
+ * package `engenho-backend-<scheme>`, and a driver program of that name on PATH. An address never
+ * names code, and nothing is ever installed.
  *
  * @example
  * const registry = new PluginRegistry({ from: import.meta.url });
@@ -82,8 +91,8 @@ export class PluginRegistry {
    * Loads the plugin for an address and has it parse the address. Opens nothing.
    *
    * @param base Overrides the option of the same name.
-   * @throws BackendError `invalid_reference` for a malformed address or an unknown scheme, and `unsupported` for a plugin that
-   * cannot be loaded.
+   * @throws BackendError `invalid_reference` for a malformed address or an unknown scheme, and
+   *   `unsupported` for a plugin that cannot be loaded.
    */
   async resolve(address: string, base?: string): Promise<ResolvedAddress> {
     const directory = resolve(base ?? this.#options.base ?? ".");
@@ -135,7 +144,9 @@ export class PluginRegistry {
     return { scheme: pathScheme, origin: { source: "built-in", module }, text: path };
   }
 
-  /** Does not suggest `npm install`, because anyone can register a package under a mistyped name. */
+  /**
+   * Does not suggest `npm install`, because anyone can register a package under a mistyped name.
+   */
   #unknownScheme(scheme: string, isHostAndPort: boolean): string {
     const known = this.#schemeNames().map((name) => `${name}:`);
     const advice = isHostAndPort

@@ -34,7 +34,10 @@ export function programPlugin(file: string): BackendPlugin {
   return plugin;
 }
 
-/** `scheme:./data` and `scheme:/data` become absolute paths, as under `conformance --exec`. Other addresses are passed whole. */
+/**
+ * `scheme:./data` and `scheme:/data` become absolute paths, as under `conformance --exec`. Other
+ * addresses are passed whole.
+ */
 function addressForProgram(address: string, base: string): string {
   const target = address.slice(address.indexOf(":") + 1);
   const isPath =
@@ -67,7 +70,10 @@ export function isExecutable(path: string): boolean {
   }
 }
 
-/** Relative entries are skipped: they would let a cluster file start a program from its own directory. */
+/**
+ * Relative entries are skipped: they would let a cluster file start a program from its own
+ * directory.
+ */
 function directoriesOf(path: string | undefined): readonly string[] {
   return (path ?? "").split(delimiter).filter((directory) => isAbsolute(directory));
 }

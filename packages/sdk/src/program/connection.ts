@@ -1,4 +1,7 @@
-/** Sends requests to a driver program and matches its responses. A program that dies or breaks the protocol fails the store. */
+/**
+ * Sends requests to a driver program and matches its responses. A program that dies or breaks the
+ * protocol fails the store.
+ */
 
 import { StoreFailedError } from "../backend/index.ts";
 import { BackendError } from "../contract/index.ts";
@@ -16,7 +19,10 @@ interface PendingRequest {
   readonly reject: (error: Error) => void;
 }
 
-/** Silence is counted in ticks, so that a blocked event loop in this process cannot use up the program's time. */
+/**
+ * Silence is counted in ticks, so that a blocked event loop in this process cannot use up the
+ * program's time.
+ */
 const TICKS_PER_TIMEOUT = 20;
 
 export class Connection {
@@ -54,9 +60,11 @@ export class Connection {
   }
 
   /**
-   * Sends a request. It cannot be cancelled: a write that was abandoned could later overwrite a newer one.
+   * Sends a request. It cannot be cancelled: a write that was abandoned could later overwrite a
+   * newer one.
    *
-   * @param parse Validates the result, which is `{}` if the program sent null. A ProtocolError from it fails the store.
+   * @param parse Validates the result, which is `{}` if the program sent null. A ProtocolError from
+   *   it fails the store.
    */
   request<Result>(
     method: string,
@@ -124,7 +132,8 @@ export class Connection {
       const reason = `sent an invalid response to ${request.method}: ${(cause as Error).message}`;
       throw new ProtocolError(reason, { cause });
     }
-    // Only the oldest request counts, or polls for changes would hide a write that is never answered.
+    // Only the oldest request counts, or polls for changes would hide a write that is never
+    // answered.
     const [oldestId] = this.#pending.keys();
     if (id === oldestId) this.#silentTicks = 0;
     this.#pending.delete(id as number);
@@ -174,7 +183,10 @@ export class Connection {
     this.#fail(`${how}${when}${log === "" ? "" : `; its last line on stderr: ${log}`}`);
   }
 
-  /** The program is not restarted, because another process could have taken its lock in the meantime. */
+  /**
+   * The program is not restarted, because another process could have taken its lock in the
+   * meantime.
+   */
   #fail(problem: string): void {
     if (this.failed.aborted) return;
     const message = `${this.#name} ${redactMessage(problem, this.#address)}`;

@@ -4,12 +4,16 @@ import type { StoreBackend } from "../contract/index.ts";
 import { type ProgramOptions, startProgram } from "./start-program.ts";
 
 /**
- * Starts a program that speaks the driver protocol, and returns its store. Closing the store ends the program. If the program dies,
- * the store fails and must be opened again.
+ * Starts a program that speaks the driver protocol, and returns its store. Closing the store ends
+ * the program. If the program dies, the store fails and must be opened again.
  *
- * @throws BackendError The program's own error, such as `locked`, or `unavailable` if it cannot be started or breaks the protocol.
+ * @throws BackendError The program's own error, such as `locked`, or `unavailable` if it cannot be
+ *   started or breaks the protocol.
  * @example
- * await using store = await openProgramBackend({ command: ["python3", "driver.py"], address: "/var/lib/shop" });
+ * await using store = await openProgramBackend({
+ *   command: ["python3", "driver.py"],
+ *   address: "/var/lib/shop",
+ * });
  */
 export async function openProgramBackend(options: ProgramOptions): Promise<StoreBackend> {
   const program = await startProgram(options);

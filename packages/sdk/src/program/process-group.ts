@@ -4,7 +4,10 @@ import { type ChildProcess, type ChildProcessByStdio, spawn } from "node:child_p
 import type { Readable, Writable } from "node:stream";
 import { BackendError } from "../contract/index.ts";
 
-/** How long to wait for stdout to close after the group was killed. Only a process that left the group can still hold it. */
+/**
+ * How long to wait for stdout to close after the group was killed. Only a process that left the
+ * group can still hold it.
+ */
 const DRAIN_MS = 1_000;
 const MAX_LOG_LINE = 300;
 
@@ -17,7 +20,9 @@ export interface ProcessOptions {
 
 export class ProcessGroup {
   readonly child: ChildProcessByStdio<Writable, Readable, Readable>;
-  /** Resolves when every process of the group is gone, with words such as "exited with status 1". */
+  /**
+   * Resolves when every process of the group is gone, with words such as "exited with status 1".
+   */
   readonly ended: Promise<string>;
   #logTail = "";
   #hasExited = false;
@@ -26,7 +31,8 @@ export class ProcessGroup {
     [file = "", ...args]: readonly string[],
     { cwd, environment = process.env }: ProcessOptions,
   ) {
-    // In its own group, the program does not get the terminal's Ctrl-C, so the host can still close it in order.
+    // In its own group, the program does not get the terminal's Ctrl-C, so the host can still close
+    // it in order.
     try {
       this.child = spawn(file, args, { cwd, env: environment, detached: hasGroups, stdio: "pipe" });
     } catch (cause) {
@@ -96,8 +102,8 @@ function startFailure({ code }: NodeJS.ErrnoException): string {
 }
 
 /**
- * Starts a shell that kills the group when this process dies, even by SIGKILL: its stdin then ends without a line. Returns a function
- * that sends the line and waits for the shell to exit.
+ * Starts a shell that kills the group when this process dies, even by SIGKILL: its stdin then ends
+ * without a line. Returns a function that sends the line and waits for the shell to exit.
  */
 function startReaper(pid: number): () => Promise<void> {
   const reaper: ChildProcess = spawn("/bin/sh", ["-c", `read line || kill -s KILL -- -${pid}`], {

@@ -25,7 +25,10 @@ export function programDriver(
   const poller = changePoller(connection, pollMs);
   connection.onChanged = () => poller.wake();
 
-  /** The SDK waits for the stream to reach every position that it is given, so each one triggers a poll. */
+  /**
+   * The SDK waits for the stream to reach every position that it is given, so each one triggers a
+   * poll.
+   */
   function parsePosition(result: JsonObject): Position {
     poller.wake();
     return decodePosition(result, "position") ?? missing("position");

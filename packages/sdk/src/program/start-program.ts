@@ -25,14 +25,20 @@ export interface ProgramOptions {
   readonly defaultNamespace?: string | undefined;
   /** The program's working directory. Default: this process's. */
   readonly cwd?: string | undefined;
-  /** The program's environment. `ENGENHO_DRIVER_LOG=1` in it copies the program's stderr to ours. Default: `process.env`. */
+  /**
+   * The program's environment. `ENGENHO_DRIVER_LOG=1` in it copies the program's stderr to ours.
+   * Default: `process.env`.
+   */
   readonly environment?: Record<string, string | undefined> | undefined;
   /**
-   * How long the oldest open request may wait for its response, and the program may take to exit, in milliseconds. It is killed after that.
-   * Default: 30,000.
+   * How long the oldest open request may wait for its response, and the program may take to exit,
+   * in milliseconds. It is killed after that. Default: 30,000.
    */
   readonly timeoutMs?: number;
-  /** The number of entries in the first page of `load` and `replaceAll`. It doubles with each page, up to 500. Default: 500. */
+  /**
+   * The number of entries in the first page of `load` and `replaceAll`. It doubles with each page,
+   * up to 500. Default: 500.
+   */
   readonly firstPageSize?: number;
 }
 
@@ -61,7 +67,8 @@ interface Handshake extends Pick<BackendOptions, "name"> {
 /**
  * Starts a program and has it open a store.
  *
- * @throws BackendError The program's own error, or `unavailable` if it cannot be started or breaks the protocol.
+ * @throws BackendError The program's own error, or `unavailable` if it cannot be started or breaks
+ *   the protocol.
  */
 export async function startProgram(options: ProgramOptions): Promise<RunningProgram> {
   const {

@@ -83,7 +83,10 @@ function decodeRevision(object: JsonObject): Revision | undefined {
   return (optionalField(object, "revision", "string") || undefined) as Revision | undefined;
 }
 
-/** Node's decoder skips invalid characters, which would turn a bug in the program into silent corruption. */
+/**
+ * Node's decoder skips invalid characters, which would turn a bug in the program into silent
+ * corruption.
+ */
 function decodeBase64(text: string): Uint8Array {
   const bytes = Buffer.from(text, "base64");
   if (bytes.toString("base64") === text) return new Uint8Array(bytes);

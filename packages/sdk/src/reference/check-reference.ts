@@ -7,8 +7,8 @@ import { printable } from "./format-reference.ts";
 export const maxReferenceFieldLength = 253;
 
 /**
- * Checks one field of a reference: non-empty well-formed Unicode of at most 253 code points, no NUL,
- * no `..` segment.
+ * Checks one field of a reference: non-empty well-formed Unicode of at most 253 code points, no
+ * NUL, no `..` segment.
  *
  * @throws BackendError `invalid_reference` with the field's name.
  */

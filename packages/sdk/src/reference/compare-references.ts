@@ -1,4 +1,6 @@
-/** The order of lists and snapshots: by kind, namespace (none first), name, each by its UTF-8 bytes. */
+/**
+ * The order of lists and snapshots: by kind, namespace (none first), name, each by its UTF-8 bytes.
+ */
 
 import type { ResourceRef } from "../contract/index.ts";
 

@@ -18,7 +18,9 @@ import type { TracedVerb, VerbContext, WatchEndMessage, WatchEventMessage } from
  * before the caller resumes. The backend runs inside any AsyncLocalStorage bound to `start`.
  *
  * @example
- * backendChannels.apply.asyncEnd.subscribe((message) => console.log((message as VerbContext).operation));
+ * backendChannels.apply.asyncEnd.subscribe((message) =>
+ *   console.log((message as VerbContext).operation),
+ * );
  */
 export const backendChannels: Readonly<Record<TracedVerb, TracingChannel<unknown, VerbContext>>> =
   Object.freeze({

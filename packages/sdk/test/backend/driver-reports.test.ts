@@ -1,4 +1,6 @@
-/** Invalid references from a driver, its failure signal, the SDK's own timeouts and the audit hook. */
+/**
+ * Invalid references from a driver, its failure signal, the SDK's own timeouts and the audit hook.
+ */
 
 import { getEventListeners } from "node:events";
 import {

@@ -23,7 +23,9 @@ const handles = [
 ];
 const writesPerClient = 60;
 
-/** Each resource is a list of tokens, and a write appends one. A lost or repeated write shows in it. */
+/**
+ * Each resource is a list of tokens, and a write appends one. A lost or repeated write shows in it.
+ */
 class Run {
   readonly bucket = new SimulatedBucket();
   readonly clock = new ManualClock();

@@ -13,7 +13,10 @@ export interface Request {
   readonly key: string;
 }
 
-/** Stands between a client and the bucket. `send` has the request's effect, and may be called at any time. */
+/**
+ * Stands between a client and the bucket. `send` has the request's effect, and may be called at any
+ * time.
+ */
 export type Network = <T>(request: Request, send: () => T) => Promise<T>;
 
 export class SimulatedBucket {

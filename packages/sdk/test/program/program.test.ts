@@ -1,4 +1,6 @@
-/** The host of driver programs: optional methods, and every way in which a program can misbehave. */
+/**
+ * The host of driver programs: optional methods, and every way in which a program can misbehave.
+ */
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";

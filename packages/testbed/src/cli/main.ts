@@ -1,6 +1,6 @@
 /**
- * `npm run testbed -- status` lists the servers that are available, and builds nothing. `-- prepare` builds or
- * installs the missing ones. With `CI=true` it fails if one is unavailable.
+ * `npm run testbed -- status` lists the servers that are available, and builds nothing.
+ * `-- prepare` builds or installs the missing ones. With `CI=true` it fails if one is unavailable.
  */
 
 import { networkProblem } from "../run/network.ts";

@@ -30,7 +30,10 @@ export interface EtcdCluster extends AsyncDisposable {
   readonly endpoints: readonly string[];
   /** Partitions the members, if `namespaces` is set. Each member has the same index as its host. */
   readonly network: Network | undefined;
-  /** Waits for a leader and returns it. If several members claim to lead, returns the one with the latest term. */
+  /**
+   * Waits for a leader and returns it. If several members claim to lead, returns the one with the
+   * latest term.
+   */
   leader(): Promise<EtcdMember>;
   /** Waits until every member is healthy. It does not start or resume any. */
   healthy(): Promise<void>;
@@ -42,8 +45,8 @@ export interface EtcdCluster extends AsyncDisposable {
 const ATTEMPTS = 3;
 
 /**
- * Starts a cluster and resolves when it is healthy. It stops when it is closed, or when this process
- * exits or is killed.
+ * Starts a cluster and resolves when it is healthy. It stops when it is closed, or when this
+ * process exits or is killed.
  *
  * @example
  * await using cluster = await startEtcd({ server, size: 3 });

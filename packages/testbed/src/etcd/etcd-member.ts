@@ -44,7 +44,10 @@ export interface EtcdMember {
   pause(): void;
   /** Resumes it with SIGCONT. */
   resume(): void;
-  /** The problem that `/health` reports, such as no leader or an alarm, or a connection error. Undefined if it is healthy. */
+  /**
+   * The problem that `/health` reports, such as no leader or an alarm, or a connection error.
+   * Undefined if it is healthy.
+   */
   trouble(): Promise<string | undefined>;
   /** Its Raft term if it claims to be the leader. Undefined if it does not, or does not respond. */
   leadsInTerm(): Promise<number | undefined>;
@@ -111,7 +114,10 @@ export function createMember(workspace: Workspace, plan: MemberPlan): EtcdMember
   };
 }
 
-/** Waits until all members are healthy. Throws an Error with a member's log after the timeout, or at once if it has exited. */
+/**
+ * Waits until all members are healthy. Throws an Error with a member's log after the timeout, or at
+ * once if it has exited.
+ */
 export async function untilHealthy(members: readonly EtcdMember[]): Promise<void> {
   let troubles: readonly string[] = [];
   const what = (): string => ["etcd to be healthy", ...troubles].join("; ");

@@ -1,4 +1,7 @@
-/** A client that makes random requests to Kubernetes API servers, and records them for the linearizability checker. */
+/**
+ * A client that makes random requests to Kubernetes API servers, and records them for the
+ * linearizability checker.
+ */
 
 import type { Operation, OperationInput, OperationResult } from "@engenho/conformance";
 import type { Random } from "./random.ts";
@@ -78,7 +81,10 @@ export class ApiClient {
   readonly #id: number;
   readonly #random: Random;
   readonly #history: ApiHistory;
-  /** By the object's URL, because a store without positions has other resourceVersions on each server. */
+  /**
+   * By the object's URL, because a store without positions has other resourceVersions on each
+   * server.
+   */
   readonly #seen = new Map<string, Register>();
   #turn = 0;
 
@@ -164,7 +170,8 @@ export class ApiClient {
     if (input.body !== "on" && input.body !== "off") {
       return record(input, { type: method === "POST" ? "created" : "replaced", revision });
     }
-    // The answer does not say whether the patch changed anything, but its value must have been there.
+    // The answer does not say whether the patch changed anything, but its value must have been
+    // there.
     record(input, { type: "unknown" });
     record(get, { type: "found", body: input.body, revision });
   }

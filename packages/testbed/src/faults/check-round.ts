@@ -47,7 +47,10 @@ export function checkRound(
   };
 }
 
-/** Returns only the shortest violation, which is the easiest to read. One lost event appears in every watch. */
+/**
+ * Returns only the shortest violation, which is the easiest to read. One lost event appears in
+ * every watch.
+ */
 function shortestOf(violations: readonly WatchViolation[]): readonly string[] {
   const [shortest] = violations.toSorted((a, b) => a.lines.length - b.lines.length);
   const others = violations.length - 1;

@@ -1,4 +1,6 @@
-/** Runs clients and watches on a system while faults are injected, and checks what they observed. */
+/**
+ * Runs clients and watches on a system while faults are injected, and checks what they observed.
+ */
 
 export { type Relay, startRelay } from "@engenho/conformance";
 export { faultsTable, heapLine, roundLine } from "./report.ts";

@@ -17,7 +17,9 @@ export interface Clients {
   written(count: number): Promise<void>;
 }
 
-/** A fault to inject while clients use the system. `strike` must undo its damage before it resolves. */
+/**
+ * A fault to inject while clients use the system. `strike` must undo its damage before it resolves.
+ */
 export interface Fault<System> {
   readonly name: string;
   strike(system: System & Clients): Promise<void>;

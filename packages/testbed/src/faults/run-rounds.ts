@@ -21,11 +21,17 @@ export interface RoundsPlan {
 /** The result of a run. */
 export interface RoundsResult {
   readonly rounds: readonly RoundResult[];
-  /** How many bytes the live heap grew between the first cycle through all faults and the last round. */
+  /**
+   * How many bytes the live heap grew between the first cycle through all faults and the last
+   * round.
+   */
   readonly heapGrowth: number;
 }
 
-/** Injects one fault after another while clients and watches use the handles. Closes the handles at the end. */
+/**
+ * Injects one fault after another while clients and watches use the handles. Closes the handles at
+ * the end.
+ */
 export async function runRounds<System>(
   faults: readonly Fault<System>[],
   stage: Omit<Stage<System>, "observers">,

@@ -25,7 +25,10 @@ export interface ServedProcess {
   kill(): Promise<void>;
 }
 
-/** Serves the address on a free port. @throws Error With the server's output, if it does not start. */
+/**
+ * Serves the address on a free port.
+ * @throws Error With the server's output, if it does not start.
+ */
 export async function startServing(
   address: string,
   { flags = [], environment, bin = command }: ServeOptions,

@@ -1,4 +1,7 @@
-/** Ends a round: after the writers have stopped, waits for every watch to reach the store's final state. */
+/**
+ * Ends a round: after the writers have stopped, waits for every watch to reach the store's final
+ * state.
+ */
 
 import { setTimeout as sleep } from "node:timers/promises";
 import type { HistoryRecorder, ShownResource } from "@engenho/conformance";
@@ -9,7 +12,10 @@ import { writtenKind } from "./written-kind.ts";
 /** How long the watches get to reach the final state. */
 const SETTLE_MS = 60_000;
 
-/** Returns the store's contents once all watches agree with them. It lists repeatedly, because an indeterminate write can land late. */
+/**
+ * Returns the store's contents once all watches agree with them. It lists repeatedly, because an
+ * indeterminate write can land late.
+ */
 export async function settled(
   backend: StoreBackend,
   recorder: HistoryRecorder,

@@ -20,7 +20,10 @@ export interface ObserverPlan {
   /** Selects the resources to record. The others belong to earlier rounds. */
   readonly concerns: (resource: string) => boolean;
   readonly recorder: HistoryRecorder;
-  /** A cursor to resume from, with the state that an earlier watch had there. Default: start with a replay. */
+  /**
+   * A cursor to resume from, with the state that an earlier watch had there. Default: start with a
+   * replay.
+   */
   readonly from?: { readonly since: Cursor; readonly knew: NonNullable<ObservedWatch["knew"]> };
 }
 

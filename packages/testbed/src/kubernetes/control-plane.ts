@@ -18,7 +18,10 @@ export interface ControlPlaneOptions {
   readonly server: FoundServer;
   /** The etcd that stores its objects. */
   readonly etcd: FoundServer;
-  /** A kube-controller-manager. Without one, nothing collects garbage, finishes deleting a Namespace or creates Pods. */
+  /**
+   * A kube-controller-manager. Without one, nothing collects garbage, finishes deleting a Namespace
+   * or creates Pods.
+   */
   readonly controllers?: FoundServer;
 }
 
@@ -47,7 +50,8 @@ const token = "admin-token";
 const guestToken = "guest-token";
 
 /**
- * Resolves when the kube-apiserver is ready, after about five seconds. Controllers take a few seconds more.
+ * Resolves when the kube-apiserver is ready, after about five seconds. Controllers take a few
+ * seconds more.
  *
  * @throws Error that includes the end of the server's log.
  */
@@ -166,7 +170,10 @@ async function startIn(
   };
 }
 
-/** `/readyz` needs no credentials. The certificate is not verified, because the server may not have written it yet. */
+/**
+ * `/readyz` needs no credentials. The certificate is not verified, because the server may not have
+ * written it yet.
+ */
 function isReady(port: number): Promise<boolean> {
   return new Promise((resolve) => {
     const options = { host: "127.0.0.1", port, path: "/readyz", rejectUnauthorized: false };

@@ -6,7 +6,8 @@ import { openWorkspace } from "../run/workspace.ts";
 import type { FoundServer } from "../servers/find-server.ts";
 
 /**
- * Starts it with its default controllers. It resolves before they run, so wait for their effects. It listens on no port.
+ * Starts it with its default controllers. It resolves before they run, so wait for their effects.
+ * It listens on no port.
  *
  * @param kubeconfig The content of a kubeconfig file.
  * @param flags Further command-line flags.
@@ -23,7 +24,8 @@ export async function startControllers(
     await workspace.start(server.name, server.path, [
       `--kubeconfig=${file}`,
       "--secure-port=0",
-      // With leader election it exits when it renews its lease late, which happens on a busy machine.
+      // With leader election it exits when it renews its lease late, which happens on a busy
+      // machine.
       "--leader-elect=false",
       // By default it creates this directory below /usr.
       `--flex-volume-plugin-dir=${join(workspace.directory, "plugins")}`,

@@ -7,7 +7,9 @@ import { until } from "../run/until.ts";
 import { openWorkspace } from "../run/workspace.ts";
 import type { FoundServer } from "../servers/find-server.ts";
 
-/** A running server with one empty bucket. It stops when it is closed or when this process exits. */
+/**
+ * A running server with one empty bucket. It stops when it is closed or when this process exits.
+ */
 export interface Minio extends AsyncDisposable {
   /** Such as `http://127.0.0.1:9000`. */
   readonly url: string;

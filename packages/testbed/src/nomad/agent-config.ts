@@ -1,4 +1,6 @@
-/** The configuration of a test agent. It keeps all of the agent's traffic on the loopback address. */
+/**
+ * The configuration of a test agent. It keeps all of the agent's traffic on the loopback address.
+ */
 
 /** What differs between agents. */
 export interface AgentPlan {
@@ -21,7 +23,10 @@ export interface AgentPorts {
   readonly serf: number;
 }
 
-/** Returns the agent's configuration file in HCL. Connection limits keep their defaults, as on a user's server. */
+/**
+ * Returns the agent's configuration file in HCL. Connection limits keep their defaults, as on a
+ * user's server.
+ */
 export function agentConfig(plan: AgentPlan): string {
   const closed = `127.0.0.1:${plan.closedPort}`;
   return `

@@ -1,10 +1,12 @@
 /**
- * An in-process emulation of the few things that Nomad 1.6.3 cannot show and later versions are said to do. Those versions
- * are not open source, so their behavior is taken from the API documentation and from hashicorp/nomad pull requests:
+ * An in-process emulation of the few things that Nomad 1.6.3 cannot show and later versions are
+ * said to do. Those versions are not open source, so their behavior is taken from the API
+ * documentation and from hashicorp/nomad pull requests:
  *
  * - a purge has an event (#19903);
  * - `EnforceIndex` is atomic (#27832);
- * - a version that is registered without a source may have none, and a source's index is called `JobIndex`.
+ * - a version that is registered without a source may have none, and a source's index is called
+ *   `JobIndex`.
  *
  * It accepts jobs in JSON only, validates nothing, and has no variables.
  */

@@ -22,11 +22,17 @@ export interface NomadAgent {
   endOfLog(): string;
 }
 
-/** A client agent that runs as root would create control groups on the host, so root runs agents as `nobody`. */
+/**
+ * A client agent that runs as root would create control groups on the host, so root runs agents as
+ * `nobody`.
+ */
 const user: ProcessUser | undefined =
   process.getuid?.() === 0 ? { uid: 65_534, gid: 65_534 } : undefined;
 
-/** Links or copies the executable into the workspace, because `nobody` may not be able to read the cache. Returns its new path. */
+/**
+ * Links or copies the executable into the workspace, because `nobody` may not be able to read the
+ * cache. Returns its new path.
+ */
 export async function installProgram(workspace: Workspace, path: string): Promise<string> {
   if (user === undefined) return path;
   const program = join(workspace.directory, "nomad");
@@ -48,7 +54,8 @@ export async function createAgent(
     await chown(configFile, user.uid, user.gid);
     await chown(plan.dataDirectory, user.uid, user.gid);
   }
-  // The agent must not inherit NOMAD_*, CONSUL_*, VAULT_* or proxy variables, which could point it at real systems.
+  // The agent must not inherit NOMAD_*, CONSUL_*, VAULT_* or proxy variables, which could point it
+  // at real systems.
   const { PATH, GOGC, GOMAXPROCS } = process.env;
   const home = plan.dataDirectory;
   const environment = { PATH, GOGC, GOMAXPROCS, HOME: home, TMPDIR: home };

@@ -1,6 +1,9 @@
 /** Plain requests to Nomad's HTTP API, for tests that act as another client. */
 
-/** Sends one request. `path` follows `/v1/`. Returns the parsed response, and throws an Error unless the status is 200. */
+/**
+ * Sends one request. `path` follows `/v1/`. Returns the parsed response, and throws an Error unless
+ * the status is 200.
+ */
 export type NomadRequest = <Result = unknown>(
   method: "GET" | "POST" | "DELETE",
   path: string,

@@ -17,7 +17,10 @@ export interface NomadOptions {
   readonly server?: FoundServer | undefined;
   /** The number of servers. Default 1. */
   readonly size?: number;
-  /** Whether the first server is also a client that runs `raw_exec` tasks. Default false: jobs stay pending. */
+  /**
+   * Whether the first server is also a client that runs `raw_exec` tasks. Default false: jobs stay
+   * pending.
+   */
   readonly client?: boolean;
   /** Whether ACLs are enabled. Default false. */
   readonly acl?: boolean;
@@ -45,7 +48,8 @@ export interface Nomad extends AsyncDisposable {
 }
 
 /**
- * Starts a cluster and resolves when it accepts jobs and variables. It stops when it is closed or when this process exits.
+ * Starts a cluster and resolves when it accepts jobs and variables. It stops when it is closed or
+ * when this process exits.
  *
  * @example
  * await using cluster = await startNomad({ size: 3 });
@@ -131,7 +135,10 @@ async function createAgents(
   );
 }
 
-/** Polls until the result is truthy. A rejection counts as "not yet". Fails at once if an agent has exited. */
+/**
+ * Polls until the result is truthy. A rejection counts as "not yet". Fails at once if an agent has
+ * exited.
+ */
 async function untilTrue(
   agents: readonly NomadAgent[],
   what: string,

@@ -1,7 +1,7 @@
 /**
  * Simulated hosts in network namespaces, for partition tests. Each host has two links: one to the
- * clients, which include this process, and one to the other hosts. The namespaces belong to processes of a
- * workspace, and disappear with them.
+ * clients, which include this process, and one to the other hosts. The namespaces belong to
+ * processes of a workspace, and disappear with them.
  *
  * The addresses are in 198.18.0.0/15, which RFC 2544 reserves for network tests.
  */
@@ -17,7 +17,10 @@ interface Host {
   readonly clientAddress: string;
   /** The address at which the other hosts reach it. */
   readonly peerAddress: string;
-  /** Put this before a command to run it on this host. The command replaces the wrapper, so it keeps the process ID. */
+  /**
+   * Put this before a command to run it on this host. The command replaces the wrapper, so it keeps
+   * the process ID.
+   */
   readonly prefix: readonly string[];
 }
 
@@ -25,19 +28,25 @@ interface Host {
 export interface Network {
   readonly hosts: readonly Host[];
   /**
-   * Splits the hosts, given by index, into groups that cannot reach each other. A host that is in no group is
-   * isolated. Clients can still reach every host.
+   * Splits the hosts, given by index, into groups that cannot reach each other. A host that is in
+   * no group is isolated. Clients can still reach every host.
    */
   partition(groups: readonly (readonly number[])[]): Promise<void>;
   /** Reconnects all hosts. */
   heal(): Promise<void>;
   /** Disconnects or reconnects a host's link to its clients. */
   setClientCable(host: number, connected: boolean): Promise<void>;
-  /** Removes this process's interface now. The kernel would only do so some time after the hosts have exited. Idempotent. */
+  /**
+   * Removes this process's interface now. The kernel would only do so some time after the hosts
+   * have exited. Idempotent.
+   */
   close(): Promise<void>;
 }
 
-/** Returns the reason why network namespaces cannot be used on this machine, or undefined if they can. */
+/**
+ * Returns the reason why network namespaces cannot be used on this machine, or undefined if they
+ * can.
+ */
 export async function networkProblem(): Promise<string | undefined> {
   const probe =
     "ip link add engenho0 type veth peer name engenho1 && ip link add engenho2 type bridge";
@@ -96,7 +105,10 @@ export async function openNetwork(workspace: Workspace, count: number): Promise<
   };
 }
 
-/** A namespace exists only while it has a process. Starts such a process, and returns its ID, which identifies the namespace. */
+/**
+ * A namespace exists only while it has a process. Starts such a process, and returns its ID, which
+ * identifies the namespace.
+ */
 async function openNamespace(workspace: Workspace, name: string): Promise<number> {
   const holder = await workspace.start(name, "unshare", ["--net", "sleep", "infinity"]);
   await until(`the namespace ${name}`, async () => {
@@ -108,7 +120,10 @@ async function openNamespace(workspace: Workspace, name: string): Promise<number
   return holder.pid;
 }
 
-/** A veth pair. One end has an address in the namespace `from` (default: this process's), and the other is a port of a bridge. */
+/**
+ * A veth pair. One end has an address in the namespace `from` (default: this process's), and the
+ * other is a port of a bridge.
+ */
 interface Cable {
   readonly from?: number;
   readonly cable: string;
@@ -126,7 +141,10 @@ async function plug({ from, cable, address, to, port, bridge }: Cable): Promise<
   await end(["link", "set", cable, "up"]);
 }
 
-/** Returns a subnet that no interface of this machine uses, and a name for this process's interface in it. */
+/**
+ * Returns a subnet that no interface of this machine uses, and a name for this process's interface
+ * in it.
+ */
 async function freeSubnet(): Promise<{ readonly subnet: string; readonly cable: string }> {
   const taken = await mustRun("ip", ["-oneline", "address"]);
   return until("a free subnet", async () => {

@@ -60,7 +60,10 @@ export async function startProcess(
   };
 }
 
-/** SIGSTOP stops a process one thread at a time. Until the last thread has stopped, the server may still respond. */
+/**
+ * SIGSTOP stops a process one thread at a time. Until the last thread has stopped, the server may
+ * still respond.
+ */
 function waitUntilStopped(pid: number): void {
   const tasks = `/proc/${pid}/task`;
   // A thread that is waiting for the disk (state D) stops before it runs again.

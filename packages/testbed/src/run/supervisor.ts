@@ -1,7 +1,7 @@
 /**
- * `node supervisor.ts DIRECTORY`: cleans up a workspace when its standard input closes, which happens when the
- * test process exits or is killed. It runs in its own session, so that a signal from the terminal, such as Ctrl-C,
- * does not reach it.
+ * `node supervisor.ts DIRECTORY`: cleans up a workspace when its standard input closes, which
+ * happens when the test process exits or is killed. It runs in its own session, so that a signal
+ * from the terminal, such as Ctrl-C, does not reach it.
  */
 
 import { sweep } from "./sweep.ts";

@@ -1,4 +1,7 @@
-/** Kills a workspace's processes and removes its files. It finds them through /proc, so it needs no bookkeeping. */
+/**
+ * Kills a workspace's processes and removes its files. It finds them through /proc, so it needs no
+ * bookkeeping.
+ */
 
 import { readdir, readFile, rm } from "node:fs/promises";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -6,8 +9,8 @@ import { runProgram } from "../servers/run-program.ts";
 import { removeControlGroup } from "../systemd/control-groups.ts";
 
 /**
- * The environment variable that every process of a workspace carries, with the workspace's directory
- * as its value. Children inherit it, so that none is missed, however it was started.
+ * The environment variable that every process of a workspace carries, with the workspace's
+ * directory as its value. Children inherit it, so that none is missed, however it was started.
  */
 export const mark = "ENGENHO_TESTBED_WORKSPACE";
 
@@ -18,13 +21,17 @@ export async function sweep(directory: string): Promise<void> {
     for (const pid of left) kill(pid);
     await sleep(5);
   }
-  // Processes that a systemd started do not inherit the variable, so they are found by control group.
+  // Processes that a systemd started do not inherit the variable, so they are found by control
+  // group.
   await removeControlGroup(directory);
   for (const place of await mountsBelow(directory)) await runProgram("umount", ["--lazy", place]);
   await rm(directory, { recursive: true, force: true });
 }
 
-/** The processes that have the workspace's variable. A zombie has no environment, so it is not included. */
+/**
+ * The processes that have the workspace's variable. A zombie has no environment, so it is not
+ * included.
+ */
 async function marked(directory: string): Promise<readonly number[]> {
   const names = await readdir("/proc");
   const pids = names.map(Number).filter((pid) => pid > 0 && pid !== process.pid);

@@ -5,7 +5,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 /**
  * Calls `poll` every 25 ms, and returns its first result that is not undefined.
  *
- * @param what Describes what is awaited, for the error message. A function is called at the timeout.
+ * @param what Describes what is awaited, for the error message. A function is called at the
+ *   timeout.
  * @throws Error After `timeoutMs`.
  */
 export async function until<Result>(

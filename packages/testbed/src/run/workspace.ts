@@ -1,4 +1,7 @@
-/** A temporary directory and the servers that run in it. They are cleaned up when the test process exits. */
+/**
+ * A temporary directory and the servers that run in it. They are cleaned up when the test process
+ * exits.
+ */
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -40,8 +43,8 @@ export interface Workspace extends AsyncDisposable {
 /**
  * Opens an empty workspace in the system's directory for temporary files.
  *
- * A supervisor process cleans up when this process exits, even after SIGKILL. Something is left behind
- * only if both are killed at the same time.
+ * A supervisor process cleans up when this process exits, even after SIGKILL. Something is left
+ * behind only if both are killed at the same time.
  */
 export async function openWorkspace(): Promise<Workspace> {
   const directory = await mkdtemp(join(tmpdir(), "engenho-testbed-"));

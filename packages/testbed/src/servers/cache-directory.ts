@@ -1,4 +1,7 @@
-/** The cache of built and downloaded servers. It is outside the checkout, so that all checkouts share it. */
+/**
+ * The cache of built and downloaded servers. It is outside the checkout, so that all checkouts
+ * share it.
+ */
 
 import { mkdir, open } from "node:fs/promises";
 import { homedir } from "node:os";
@@ -12,8 +15,9 @@ export function cacheDirectory(environment: NodeJS.ProcessEnv): string {
 }
 
 /**
- * Runs the action while holding an exclusive lock on the directory. `flock` locks a file descriptor that it inherits
- * from this process, so the kernel releases the lock when this process exits, even if it is killed.
+ * Runs the action while holding an exclusive lock on the directory. `flock` locks a file descriptor
+ * that it inherits from this process, so the kernel releases the lock when this process exits, even
+ * if it is killed.
  */
 export async function withDirectoryLock<Result>(
   directory: string,

@@ -1,4 +1,7 @@
-/** Other projects' Kubernetes clients and their test suites, fetched at pinned versions and kept in the cache. */
+/**
+ * Other projects' Kubernetes clients and their test suites, fetched at pinned versions and kept in
+ * the cache.
+ */
 
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
@@ -21,8 +24,9 @@ export interface GoSuite {
 }
 
 /**
- * Builds the tests of a package in one of the modules that `go/client-suites` pins. That takes about a minute once Go has
- * compiled the servers. Without `CI=true` it returns only a suite that is already built, and otherwise warns.
+ * Builds the tests of a package in one of the modules that `go/client-suites` pins. That takes
+ * about a minute once Go has compiled the servers. Without `CI=true` it returns only a suite that
+ * is already built, and otherwise warns.
  *
  * @param packagePath Relative to the module, such as `pkg/client`.
  * @throws Error If the build fails.
@@ -36,9 +40,11 @@ export async function goSuiteForTests(
   const env = { ...withGo(process.env), CGO_ENABLED: "0", GOWORK: "off" };
   const go = (...args: string[]): Promise<string> =>
     mustRun("nice", ["-n", "10", "go", ...args], { cwd: goModule, env, timeoutMs });
-  // Gateway API selects the tests of its standard channel with this tag. The other suites ignore it.
+  // Gateway API selects the tests of its standard channel with this tag. The other suites ignore
+  // it.
   const flags = ["-trimpath", "-vet=off", "-tags=standard", "-ldflags=-s -w"];
-  // The suites' own packages compile much faster without optimization. Their dependencies come from Go's cache.
+  // The suites' own packages compile much faster without optimization. Their dependencies come from
+  // Go's cache.
   flags.push(`-gcflags=${module}/...=-N -l -dwarf=false`);
   const directory = await cached(`go-suite-${hash.digest("hex").slice(0, 16)}`, (target) =>
     go("test", "-c", ...flags, "-o", join(target, "suite"), `${module}/${packagePath}`),
@@ -52,8 +58,8 @@ export async function goSuiteForTests(
 }
 
 /**
- * Installs the official Python client with pip, and returns the directory to put on `PYTHONPATH`. Without `CI=true` it
- * returns only a client that is already installed, and otherwise warns.
+ * Installs the official Python client with pip, and returns the directory to put on `PYTHONPATH`.
+ * Without `CI=true` it returns only a client that is already installed, and otherwise warns.
  *
  * @throws Error If the installation fails.
  */
@@ -68,7 +74,10 @@ export async function pythonClientForTests(version: string): Promise<string | un
   return directory;
 }
 
-/** The directory gets its final name only when it is complete, so an interrupted build leaves no broken entry. */
+/**
+ * The directory gets its final name only when it is complete, so an interrupted build leaves no
+ * broken entry.
+ */
 export async function cached(
   name: string,
   fill: (directory: string) => Promise<unknown>,

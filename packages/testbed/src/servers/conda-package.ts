@@ -16,8 +16,8 @@ export function cachedCondaProgram(conda: CondaPackage, environment: NodeJS.Proc
 }
 
 /**
- * Returns the path of the program, after installing it if the cache does not have it. Only the executable is kept, so it must
- * not need other files of its package.
+ * Returns the path of the program, after installing it if the cache does not have it. Only the
+ * executable is kept, so it must not need other files of its package.
  *
  * @throws Error If micromamba is missing or fails.
  */

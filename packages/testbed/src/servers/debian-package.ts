@@ -7,7 +7,10 @@ import { cacheDirectory, withDirectoryLock } from "./cache-directory.ts";
 import { mustRun, runProgram } from "./run-program.ts";
 import type { ServerKind } from "./server-kind.ts";
 
-/** The version that apt would install, such as `3.4.23-4+b4`. Undefined if there is no apt or no such package. */
+/**
+ * The version that apt would install, such as `3.4.23-4+b4`. Undefined if there is no apt or no
+ * such package.
+ */
 export async function debianVersion({ debian }: ServerKind): Promise<string | undefined> {
   if (debian === undefined) return undefined;
   const { output } = await runProgram("apt-cache", ["policy", debian.package]);
@@ -15,7 +18,10 @@ export async function debianVersion({ debian }: ServerKind): Promise<string | un
   return version === "(none)" ? undefined : version;
 }
 
-/** Returns the path of this version's executable. Throws an Error if the package cannot be downloaded. */
+/**
+ * Returns the path of this version's executable. Throws an Error if the package cannot be
+ * downloaded.
+ */
 export async function unpackDebian(
   kind: ServerKind,
   version: string,

@@ -39,7 +39,10 @@ export const oldestEtcd36: ServerKind = {
   go: buildFrom("oldest-etcd-3.6"),
 };
 
-/** The newest minor version of etcd. Users may upgrade their cluster before they upgrade backend-raft. */
+/**
+ * The newest minor version of etcd. Users may upgrade their cluster before they upgrade
+ * backend-raft.
+ */
 export const newestEtcd: ServerKind = {
   ...etcd,
   variable: "ENGENHO_NEWEST_ETCD",

@@ -1,4 +1,7 @@
-/** Finds, builds or installs a server program, using the first source that has a recent enough version. */
+/**
+ * Finds, builds or installs a server program, using the first source that has a recent enough
+ * version.
+ */
 
 import { accessSync, constants, existsSync, statSync } from "node:fs";
 import { delimiter, join } from "node:path";
@@ -36,10 +39,11 @@ interface Source {
 }
 
 /**
- * Returns a program that is at least as recent as the kind's minimum version. If the kind's environment variable is set,
- * only the path or source that it names is tried.
+ * Returns a program that is at least as recent as the kind's minimum version. If the kind's
+ * environment variable is set, only the path or source that it names is tried.
  *
- * @param options.make Whether the program may be built or downloaded, which can take minutes. Default true.
+ * @param options.make Whether the program may be built or downloaded, which can take minutes.
+ *   Default true.
  * @throws ServerMissingError
  */
 export async function findServer(
@@ -85,7 +89,10 @@ function selectedSources(
   return [sources.get(selected) ?? explicitPath];
 }
 
-/** The kind's sources in the order in which they are tried, by the names that its environment variable accepts. */
+/**
+ * The kind's sources in the order in which they are tried, by the names that its environment
+ * variable accepts.
+ */
 function sourcesOf(
   kind: ServerKind,
   minimum: string,

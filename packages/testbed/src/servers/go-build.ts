@@ -9,7 +9,10 @@ import { cacheDirectory, withDirectoryLock } from "./cache-directory.ts";
 import { lastLine, runProgram } from "./run-program.ts";
 import type { GoBuild } from "./server-kind.ts";
 
-/** Stops a build that hangs, for example on a dead network. kube-apiserver needs 20 minutes on a busy machine. */
+/**
+ * Stops a build that hangs, for example on a dead network. kube-apiserver needs 20 minutes on a
+ * busy machine.
+ */
 const BUILD_TIMEOUT_MS = 50 * 60_000;
 
 /** Go's default installation directory. It is often missing from the PATH of services. */
@@ -21,7 +24,10 @@ export function withGo(environment: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
   return { ...environment, PATH: path.join(delimiter) };
 }
 
-/** The path of the program in the cache. It contains a hash of the pins, so a cached build is never stale. */
+/**
+ * The path of the program in the cache. It contains a hash of the pins, so a cached build is never
+ * stale.
+ */
 export function cachedGoProgram(name: string, go: GoBuild, environment: NodeJS.ProcessEnv): string {
   const hash = createHash("sha256");
   for (const file of ["go.mod", "go.sum"]) {
@@ -33,8 +39,8 @@ export function cachedGoProgram(name: string, go: GoBuild, environment: NodeJS.P
 }
 
 /**
- * Returns the path of the program, after building it at low priority if the cache does not have it. Go downloads the modules
- * from its configured proxy.
+ * Returns the path of the program, after building it at low priority if the cache does not have it.
+ * Go downloads the modules from its configured proxy.
  *
  * @throws Error With the last line of Go's error output.
  */

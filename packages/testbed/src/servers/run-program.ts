@@ -21,7 +21,8 @@ export function runProgram(
   const { timeoutMs = 30_000, ...rest } = options;
   return new Promise((resolve) => {
     const child = spawn(file, args, { stdio: ["ignore", "pipe", "pipe"], ...rest });
-    // Node's `timeout` option would keep this process alive for the whole timeout if the program cannot be started.
+    // Node's `timeout` option would keep this process alive for the whole timeout if the program
+    // cannot be started.
     const timer = setTimeout(() => child.kill("SIGKILL"), timeoutMs);
     const end = (result: ProgramResult): void => {
       clearTimeout(timer);
@@ -36,7 +37,10 @@ export function runProgram(
   });
 }
 
-/** Returns the program's standard output. If it fails, throws an Error with the last line of its standard error. */
+/**
+ * Returns the program's standard output. If it fails, throws an Error with the last line of its
+ * standard error.
+ */
 export async function mustRun(
   file: string,
   args: readonly string[],

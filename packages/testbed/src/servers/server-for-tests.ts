@@ -4,8 +4,8 @@ import { findServer, type FoundServer, ServerMissingError } from "./find-server.
 import type { ServerKind } from "./server-kind.ts";
 
 /**
- * Returns the server and prints which one it is. If there is none, prints a warning and returns undefined, so that
- * the tests are skipped. With `CI=true` it throws instead, so that they fail.
+ * Returns the server and prints which one it is. If there is none, prints a warning and returns
+ * undefined, so that the tests are skipped. With `CI=true` it throws instead, so that they fail.
  *
  * @example
  * const server = await serverForTests(etcd);

@@ -5,8 +5,9 @@ export interface ServerKind {
   /** The name of its executable, which messages also use. */
   readonly name: string;
   /**
-   * The environment variable that selects the program: a path, or the name of a source (`cache`, `go`, `conda`, `path`,
-   * `debian`). The same name with the suffix `_MINIMUM` overrides `minimumVersion`.
+   * The environment variable that selects the program: a path, or the name of a source (`cache`,
+   * `go`, `conda`, `path`, `debian`). The same name with the suffix `_MINIMUM` overrides
+   * `minimumVersion`.
    */
   readonly variable: string;
   /** The oldest version that the tests support. */
@@ -15,11 +16,17 @@ export interface ServerKind {
   readonly versionArguments: readonly string[];
   /** Matches that output. The first group is the version. */
   readonly versionPattern: RegExp;
-  /** If true, only `CI=true` starts a build; other runs use the program only if it is already there. Default false. */
+  /**
+   * If true, only `CI=true` starts a build; other runs use the program only if it is already there.
+   * Default false.
+   */
   readonly isSlowToBuild?: boolean;
   /** How to build it with Go, if it can be. */
   readonly go?: GoBuild;
-  /** Its package on conda-forge. A kind that has one is never taken from PATH, where the version is not pinned. */
+  /**
+   * Its package on conda-forge. A kind that has one is never taken from PATH, where the version is
+   * not pinned.
+   */
   readonly conda?: CondaPackage;
   /** Its Debian package, if there is one. */
   readonly debian?: {

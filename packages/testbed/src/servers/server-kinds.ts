@@ -7,7 +7,10 @@ import { nomad } from "./nomad.ts";
 import type { ServerKind } from "./server-kind.ts";
 import { valkey } from "./valkey.ts";
 
-/** Most are prepared only with `CI=true`, because each of their builds takes at least as long as `npm test`. */
+/**
+ * Most are prepared only with `CI=true`, because each of their builds takes at least as long as
+ * `npm test`.
+ */
 export const serverKinds: readonly ServerKind[] =
   process.env["CI"] === "true"
     ? [

@@ -1,4 +1,6 @@
-/** Kubernetes' own tests of its storage layer, as a program that runs them against any etcd server. */
+/**
+ * Kubernetes' own tests of its storage layer, as a program that runs them against any etcd server.
+ */
 
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
@@ -8,13 +10,15 @@ import { cached } from "./client-suites.ts";
 import { withGo } from "./go-build.ts";
 import { mustRun } from "./run-program.ts";
 
-/** Its versions are those of `go/kubernetes`, so Go has compiled nearly every dependency already. */
+/**
+ * Its versions are those of `go/kubernetes`, so Go has compiled nearly every dependency already.
+ */
 const goModule = fileURLToPath(new URL("../../go/storage-tests/", import.meta.url));
 const timeoutMs = 50 * 60_000;
 
 /**
- * Returns the path of the test binary; `go/storage-tests` says how to run it. Without `CI=true` it returns only
- * a binary that is already built, and otherwise warns.
+ * Returns the path of the test binary; `go/storage-tests` says how to run it. Without `CI=true` it
+ * returns only a binary that is already built, and otherwise warns.
  *
  * @throws Error If the build fails.
  */

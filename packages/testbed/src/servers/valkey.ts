@@ -2,7 +2,10 @@
 
 import type { ServerKind } from "./server-kind.ts";
 
-/** `ENGENHO_VALKEY` may also name a `redis-server`. The example needs `COPY`, which came with Redis 6.2. */
+/**
+ * `ENGENHO_VALKEY` may also name a `redis-server`. The example needs `COPY`, which came with Redis
+ * 6.2.
+ */
 export const valkey: ServerKind = {
   name: "valkey-server",
   variable: "ENGENHO_VALKEY",

@@ -2,7 +2,10 @@
 
 import type { ServerKind } from "./server-kind.ts";
 
-/** Reads a JSON list of YAML documents from standard input, and prints a list of `{ json }` or `{ error }`. */
+/**
+ * Reads a JSON list of YAML documents from standard input, and prints a list of `{ json }` or
+ * `{ error }`.
+ */
 export const kubernetesYaml: ServerKind = {
   name: "yaml-reader",
   variable: "ENGENHO_YAML_READER",

@@ -1,4 +1,7 @@
-/** The shell script that sets up a small machine in new namespaces, and then executes systemd as its PID 1. */
+/**
+ * The shell script that sets up a small machine in new namespaces, and then executes systemd as its
+ * PID 1.
+ */
 
 /** Units that would touch the host's hardware or clock, or only slow down the boot. */
 const masked = [
@@ -18,12 +21,14 @@ const masked = [
 ].join(" ");
 
 /**
- * Arguments: the machine's directory on the host, a `NAME=VALUE` pair for the environment of PID 1, the tree of its root
- * directory, an optional tree of extra files, and any directories to share. The machine's directory must contain `units` and `state`, which are mounted as
+ * Arguments: the machine's directory on the host, a `NAME=VALUE` pair for the environment of PID 1,
+ * the tree of its root directory, an optional tree of extra files, and any directories to share.
+ * The machine's directory must contain `units` and `state`, which are mounted as
  * /etc/systemd/system and /var/lib/engenho, and survive a reboot. All other writes go to memory.
  *
- * The root is an overlay on that tree. /dev is separate, because systemd creates sockets and directories in it. /proc/sys is
- * read-only except for its network settings, because PID 1 raises limits that all namespaces share.
+ * The root is an overlay on that tree. /dev is separate, because systemd creates sockets and
+ * directories in it. /proc/sys is read-only except for its network settings, because PID 1 raises
+ * limits that all namespaces share.
  */
 export const bootScript: string = `
 set -e

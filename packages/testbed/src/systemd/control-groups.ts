@@ -1,4 +1,7 @@
-/** A workspace's control group. Removing it kills every process in it, however that process was started. */
+/**
+ * A workspace's control group. Removing it kills every process in it, however that process was
+ * started.
+ */
 
 import { existsSync } from "node:fs";
 import { mkdir, readdir, readFile, rmdir, writeFile } from "node:fs/promises";
@@ -11,7 +14,10 @@ export async function controlGroupRoot(): Promise<string | undefined> {
   return /^\S+ (\S+) cgroup2 /m.exec(mounts)?.[1];
 }
 
-/** Creates the workspace's control group, and returns its path. It is named after the workspace, so that `sweep` can find it. */
+/**
+ * Creates the workspace's control group, and returns its path. It is named after the workspace, so
+ * that `sweep` can find it.
+ */
 export async function makeControlGroup(directory: string): Promise<string> {
   const root = await controlGroupRoot();
   if (root === undefined) throw new Error("cgroup2 is not mounted");
@@ -21,7 +27,10 @@ export async function makeControlGroup(directory: string): Promise<string> {
   return group;
 }
 
-/** Kills all processes in the workspace's control group, and removes it. Idempotent. Throws an Error after 30 seconds. */
+/**
+ * Kills all processes in the workspace's control group, and removes it. Idempotent. Throws an Error
+ * after 30 seconds.
+ */
 export async function removeControlGroup(directory: string): Promise<void> {
   const root = await controlGroupRoot();
   if (root === undefined) return;

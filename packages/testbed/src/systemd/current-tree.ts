@@ -54,7 +54,10 @@ const files: Readonly<Record<string, string>> = {
   "etc/containers/containers.conf": '[engine]\nruntime="runc"\n',
 };
 
-/** Returns the path of the directory, which is created once and cached. Throws an Error if apt fails. */
+/**
+ * Returns the path of the directory, which is created once and cached. Throws an Error if apt
+ * fails.
+ */
 export function currentTree(): Promise<string> {
   return cachedTree(`systemd-debian-${suite}`, "tree-3", async (tree, scratch) => {
     const archives = await download(scratch);

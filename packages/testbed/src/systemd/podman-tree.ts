@@ -1,4 +1,7 @@
-/** Debian's podman and docker, extracted into a directory that is added to a test machine. Nothing is installed on the host. */
+/**
+ * Debian's podman and docker, extracted into a directory that is added to a test machine. Nothing
+ * is installed on the host.
+ */
 
 import { existsSync } from "node:fs";
 import { cp, mkdir, readdir, rm, symlink, writeFile } from "node:fs/promises";
@@ -30,8 +33,8 @@ const packages = [
 ];
 
 /**
- * Uses runc, because crun raises a limit that only the host's root may raise. Sets no process limit, because that controller
- * is unavailable if the host uses cgroup v1 controllers.
+ * Uses runc, because crun raises a limit that only the host's root may raise. Sets no process
+ * limit, because that controller is unavailable if the host uses cgroup v1 controllers.
  */
 const configuration = `[containers]
 pids_limit=0
@@ -46,7 +49,10 @@ Delegate=yes
 KillMode=mixed
 `;
 
-/** Builds the image `localhost/busybox:1`, whose default command sleeps, without a registry. Its argument is the runtime. */
+/**
+ * Builds the image `localhost/busybox:1`, whose default command sleeps, without a registry. Its
+ * argument is the runtime.
+ */
 export const imageScript: string = `#!/bin/sh
 set -e
 place=$(mktemp -d)
@@ -59,7 +65,10 @@ echo root:x:0:0::/:/bin/sh >etc/passwd
 tar -c . | "$1" import --change 'CMD ["/bin/sleep", "1000d"]' - localhost/busybox:1
 `;
 
-/** Returns the path of the directory, which is created once and cached. Throws an Error if apt cannot download the packages. */
+/**
+ * Returns the path of the directory, which is created once and cached. Throws an Error if apt
+ * cannot download the packages.
+ */
 export function podmanTree(): Promise<string> {
   return cachedTree("podman-debian", "tree-2", unpack);
 }
@@ -84,7 +93,8 @@ async function unpack(tree: string, place: string): Promise<void> {
     await rm(join(tree, "usr/sbin", name), { force: true });
     await symlink("xtables-nft-multi", join(tree, "usr/sbin", name));
   }
-  // Replace Debian's units: they need a group that the package's installer creates, load kernel modules and raise limits.
+  // Replace Debian's units: they need a group that the package's installer creates, load kernel
+  // modules and raise limits.
   for (const name of ["docker.socket", "containerd.service"])
     await rm(join(tree, "usr/lib/systemd/system", name));
   await writeFile(join(tree, "usr/lib/systemd/system/docker.service"), dockerUnit);

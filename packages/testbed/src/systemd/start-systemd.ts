@@ -1,4 +1,7 @@
-/** Boots a real systemd and its bus as PID 1 of new namespaces. It is isolated from the host's init system. */
+/**
+ * Boots a real systemd and its bus as PID 1 of new namespaces. It is isolated from the host's init
+ * system.
+ */
 
 import { existsSync } from "node:fs";
 import { mkdir, readFile } from "node:fs/promises";
@@ -15,13 +18,19 @@ import { controlGroupRoot, makeControlGroup, removeControlGroup } from "./contro
 
 /** A running systemd. Closing it leaves nothing behind. */
 export interface SystemdMachine extends AsyncDisposable {
-  /** Its root directory as this process sees it; the bus is at `${root}/run/dbus/system_bus_socket`. It changes at a reboot. */
+  /**
+   * Its root directory as this process sees it; the bus is at `${root}/run/dbus/system_bus_socket`.
+   * It changes at a reboot.
+   */
   readonly root: string;
   /** The ID of its init process, as seen from this process. */
   readonly pid: number;
   /** Runs a program inside, as root: `machine.run("systemctl", "start", "web.service")`. */
   run(file: string, ...args: readonly string[]): Promise<ProgramResult>;
-  /** Kills all its processes at once, as a power loss would, and boots it again with the same /etc/systemd/system and /var/lib/engenho. */
+  /**
+   * Kills all its processes at once, as a power loss would, and boots it again with the same
+   * /etc/systemd/system and /var/lib/engenho.
+   */
   reboot(): Promise<void>;
   /** Idempotent. */
   close(): Promise<void>;
@@ -30,8 +39,8 @@ export interface SystemdMachine extends AsyncDisposable {
 /** Which machine to boot. */
 export interface SystemdOptions {
   /**
-   * Whether it has podman, with an image of busybox, `localhost/busybox:1`. Debian's packages are unpacked for it, and
-   * nothing is installed. Default false.
+   * Whether it has podman, with an image of busybox, `localhost/busybox:1`. Debian's packages are
+   * unpacked for it, and nothing is installed. Default false.
    */
   readonly podman?: boolean;
   /** Whether it has a running docker, with the same image. Default false. */
@@ -41,11 +50,17 @@ export interface SystemdOptions {
    * and files. A machine with docker never has. Default: true if `ENGENHO_SYSTEMD` is `current`.
    */
   readonly current?: boolean;
-  /** Absolute paths of directories that it must see, read-only, even if they are in /tmp or on another filesystem. Default: none. */
+  /**
+   * Absolute paths of directories that it must see, read-only, even if they are in /tmp or on
+   * another filesystem. Default: none.
+   */
   readonly shared?: readonly string[];
 }
 
-/** Returns the reason why such a machine cannot be booted here, or undefined if it can. Downloads the packages that it needs. */
+/**
+ * Returns the reason why such a machine cannot be booted here, or undefined if it can. Downloads
+ * the packages that it needs.
+ */
 export async function systemdProblem(options: SystemdOptions = {}): Promise<string | undefined> {
   const programs = ["/lib/systemd/systemd", "/usr/bin/dbus-daemon", "/usr/bin/unshare"];
   const missing = programs.filter((path) => !existsSync(path));
@@ -68,8 +83,8 @@ async function treesOf(options: SystemdOptions): Promise<readonly [base: string,
 }
 
 /**
- * Boots a systemd and resolves when it has started its units, in about a second. It stops when it is closed, or when this
- * process exits or is killed. Any number of them may run at once.
+ * Boots a systemd and resolves when it has started its units, in about a second. It stops when it
+ * is closed, or when this process exits or is killed. Any number of them may run at once.
  *
  * @example
  * await using machine = await startSystemd();

@@ -35,7 +35,8 @@ export async function startValkey(
       "--save",
       "",
     ];
-    // A process title overwrites the environment, in which the workspace's mark identifies the processes to kill.
+    // A process title overwrites the environment, in which the workspace's mark identifies the
+    // processes to kill.
     args.push("--set-proc-title", "no");
     const child = await workspace.start("valkey", server.path, [...args, ...flags]);
     await until("Valkey to accept connections", async () => {

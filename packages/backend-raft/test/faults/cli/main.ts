@@ -1,6 +1,6 @@
 /**
- * `npm run faults -- raft`: injects one fault after another into a three-member cluster, and checks the results
- * that clients and watches observed.
+ * `npm run faults -- raft`: injects one fault after another into a three-member cluster, and checks
+ * the results that clients and watches observed.
  *
  *     npm run faults -- raft --minutes 10
  *     npm run faults -- raft --seed 42 --only "leader"

@@ -1,4 +1,7 @@
-/** The steps that prepare a Pod's volumes and a container's mounts. The functions are in the Pod's script. */
+/**
+ * The steps that prepare a Pod's volumes and a container's mounts. The functions are in the Pod's
+ * script.
+ */
 
 import { join, relative } from "node:path/posix";
 import { hostNameOf, type Pod } from "../pod.ts";
@@ -50,7 +53,10 @@ export function mountSteps(pod: Pod, mounts: readonly ResolvedMount[]): readonly
   return [...sources, ...points];
 }
 
-/** The runtime cannot create a mount point inside a read-only mount. One inside a `hostPath` is the user's to create. */
+/**
+ * The runtime cannot create a mount point inside a read-only mount. One inside a `hostPath` is the
+ * user's to create.
+ */
 export function mountPointsOf(mounts: readonly ResolvedMount[]): readonly MountPoint[] {
   const deepestFirst = mounts.toSorted((a, b) => b.path.length - a.path.length);
   return mounts.flatMap((inner) => {
@@ -62,13 +68,15 @@ export function mountPointsOf(mounts: readonly ResolvedMount[]): readonly MountP
 
 export function mountOption(pod: Pod, mount: ResolvedMount): string {
   const { volume, subPath } = mount;
-  // Mounted by its name, a claim's volume counts as in use. As in Kubernetes, the image's files are not copied into it.
+  // Mounted by its name, a claim's volume counts as in use. As in Kubernetes, the image's files are
+  // not copied into it.
   const isNamed = volume.type === "claim" && subPath === undefined;
   const source = isNamed ? claimVolume(pod, volume.claimName) : sourcePath(pod, mount);
   const flags = [mount.isReadOnly ? "ro" : "rw"];
   if (isNamed) flags.push("nocopy");
   else if (mount.followsHost) flags.push("rslave");
-  // The runtime labels a claim's volume when it creates it. A hostPath is not the store's to change.
+  // The runtime labels a claim's volume when it creates it. A hostPath is not the store's to
+  // change.
   if (volume.type !== "claim" && volume.type !== "host") flags.push(relabel);
   return `--volume=${source}:${mount.path}:${flags.join(",")}`;
 }

@@ -1,4 +1,7 @@
-/** Everything in a Pod's directory that follows from the store: the script, its settings, and the files of volumes. */
+/**
+ * Everything in a Pod's directory that follows from the store: the script, its settings, and the
+ * files of volumes.
+ */
 
 import type { FindConfiguration } from "../configuration.ts";
 import type { DataDirectory, DataFile } from "../data-files.ts";

@@ -6,7 +6,10 @@ import { expand, type Variable } from "../spec/expansion.ts";
 import type { HttpHandler, Probe } from "../spec/probes.ts";
 import { call, podIp, steps } from "./shell.ts";
 
-/** Defines `startup_probe`, `liveness_probe` and `readiness_probe`, as far as the container has them. */
+/**
+ * Defines `startup_probe`, `liveness_probe` and `readiness_probe`, as far as the container has
+ * them.
+ */
 export function probeFunctions(pod: Pod, container: Container): string {
   const functions = container.probes.map((probe) => {
     const run = call(

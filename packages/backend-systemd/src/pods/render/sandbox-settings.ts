@@ -1,4 +1,7 @@
-/** The file from which the Pod's script starts the sandbox. Every other command of the script reads it too. */
+/**
+ * The file from which the Pod's script starts the sandbox. Every other command of the script reads
+ * it too.
+ */
 
 import type { Pod } from "../pod.ts";
 import type { Port } from "../spec/ports.ts";

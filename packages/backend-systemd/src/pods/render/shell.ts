@@ -1,8 +1,8 @@
 /** Writes the bash files from which a Pod's script reads its settings. */
 
 /**
- * These stand for addresses that are known only when the Pod has started. They can be part of any text. No user's text can
- * be mistaken for one, because NUL characters are refused.
+ * These stand for addresses that are known only when the Pod has started. They can be part of any
+ * text. No user's text can be mistaken for one, because NUL characters are refused.
  */
 export const podIp = "\0pod_ip\0";
 export const hostIp = "\0host_ip\0";

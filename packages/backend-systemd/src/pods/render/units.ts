@@ -1,6 +1,7 @@
 /**
- * A Pod's units: one for the sandbox, which holds the network, one for each container, and one for each container's probes.
- * They only call the Pod's script. Every user can read a unit, so none contains a command, a variable or a path of the user.
+ * A Pod's units: one for the sandbox, which holds the network, one for each container, and one for
+ * each container's probes. They only call the Pod's script. Every user can read a unit, so none
+ * contains a command, a variable or a path of the user.
  */
 
 import type { Unit } from "../../unit.ts";
@@ -65,7 +66,8 @@ function containerUnit(pod: Pod, container: Container): Unit {
     "KillMode=mixed",
     "TasksMax=infinity",
     `SyslogIdentifier=${pod.name}_${container.name}`,
-    // The journal would drop a container's output after a burst. systemd 252 reads an interval of 0 as "use the default".
+    // The journal would drop a container's output after a burst. systemd 252 reads an interval of 0
+    // as "use the default".
     "LogRateLimitIntervalSec=1s",
     "LogRateLimitBurst=100000000",
     ...(memory === undefined ? [] : [`MemoryMax=${BigInt(Math.ceil(memory))}`]),
@@ -92,7 +94,10 @@ ExecStart=${scriptCommand(pod)} probe-container ${container.name}
   return { name: probeUnitName(pod, container), text, links: [] };
 }
 
-/** Ends `[Unit]` and begins `[Service]`. A start has no time limit, because the script waits out the back-off and pulls images. */
+/**
+ * Ends `[Unit]` and begins `[Service]`. A start has no time limit, because the script waits out the
+ * back-off and pulls images.
+ */
 function supervision({ spec }: Pod, restart: string): string {
   return `StartLimitIntervalSec=0
 [Service]

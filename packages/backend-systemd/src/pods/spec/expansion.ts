@@ -4,7 +4,10 @@ import type { Environment } from "./environment.ts";
 
 export interface Variable {
   readonly text: string;
-  /** True if the text contains a Secret's value. It must then not become an argument, which every user can read. */
+  /**
+   * True if the text contains a Secret's value. It must then not become an argument, which every
+   * user can read.
+   */
   readonly isSecret: boolean;
 }
 
@@ -12,8 +15,8 @@ export const secretInArgument =
   "uses a variable from a Secret, and every user of the host can read arguments: read it from the environment instead";
 
 /**
- * Replaces `$(NAME)` of known variables, and `$$` by `$`. As in Kubernetes, a reference ends at the first `)`, and an unknown
- * one is copied unchanged, so a shell's `$(cat $$.pid)` stays as it is.
+ * Replaces `$(NAME)` of known variables, and `$$` by `$`. As in Kubernetes, a reference ends at the
+ * first `)`, and an unknown one is copied unchanged, so a shell's `$(cat $$.pid)` stays as it is.
  */
 export function expand(template: string, variables: ReadonlyMap<string, Variable>): Variable {
   let isSecret = false;
@@ -26,7 +29,10 @@ export function expand(template: string, variables: ReadonlyMap<string, Variable
   return { text, isSecret };
 }
 
-/** Whether the manifest alone shows that one of the templates uses a Secret. The keys of `envFrom` are not known yet. */
+/**
+ * Whether the manifest alone shows that one of the templates uses a Secret. The keys of `envFrom`
+ * are not known yet.
+ */
 export function usesSecret(templates: readonly string[], environment: Environment): boolean {
   const variables = new Map<string, Variable>();
   for (const { name, source } of environment.variables) {

@@ -1,4 +1,7 @@
-/** Reads a mapping field by field. Fields that were never read are refused, so that none is silently ignored. */
+/**
+ * Reads a mapping field by field. Fields that were never read are refused, so that none is silently
+ * ignored.
+ */
 
 import { BackendError, DecimalNumber, type ManifestValue } from "@engenho/sdk";
 import type { Mapping } from "../../manifest.ts";
@@ -14,7 +17,10 @@ interface Findings {
 
 const unsupported = "is not supported by the systemd backend: remove it";
 
-/** One mapping of a manifest. A getter returns undefined for an invalid value, and `end` reports all of them together. */
+/**
+ * One mapping of a manifest. A getter returns undefined for an invalid value, and `end` reports all
+ * of them together.
+ */
 export class Fields {
   readonly #path: string;
   readonly #mapping: Mapping;
@@ -32,7 +38,10 @@ export class Fields {
     this.#findings.mappings.push(this);
   }
 
-  /** Whether the field asks for something. Tools generate empty fields, such as `status: {}` and `tolerations: []`. */
+  /**
+   * Whether the field asks for something. Tools generate empty fields, such as `status: {}` and
+   * `tolerations: []`.
+   */
   has(name: string): boolean {
     const value = this.#mapping.get(name) ?? null;
     if (value instanceof Map) return value.size > 0;
@@ -44,7 +53,10 @@ export class Fields {
     return typeof this.#mapping.get(name) === "string";
   }
 
-  /** An empty string counts as absent, as in Kubernetes. @param pattern An anchored pattern that the string must match. */
+  /**
+   * An empty string counts as absent, as in Kubernetes.
+   * @param pattern An anchored pattern that the string must match.
+   */
   text(name: string, pattern?: RegExp): string | undefined {
     const text = this.#get(name, "a string without NUL characters", (value) =>
       isText(value) ? value : undefined,
@@ -161,7 +173,10 @@ export class Fields {
     this.#findings.warnings.add(`${this.#pathOf(name)} has no effect: ${reason}`);
   }
 
-  /** Only a field's first problem is kept. `problem` must not quote the value, which may be a secret. */
+  /**
+   * Only a field's first problem is kept. `problem` must not quote the value, which may be a
+   * secret.
+   */
   refuse(name: string, problem: string = unsupported): void {
     const { problems } = this.#findings;
     const path = this.#pathOf(name);
@@ -169,7 +184,8 @@ export class Fields {
   }
 
   /**
-   * Refuses every field of the manifest that has not been read, and returns the warnings. Call it last.
+   * Refuses every field of the manifest that has not been read, and returns the warnings. Call it
+   * last.
    *
    * @throws BackendError `invalid_manifest` that names every refused field.
    */

@@ -1,4 +1,6 @@
-/** Volumes whose files come from the store: `configMap`, `secret`, `downwardAPI` and `projected`. */
+/**
+ * Volumes whose files come from the store: `configMap`, `secret`, `downwardAPI` and `projected`.
+ */
 
 import { normalize } from "node:path/posix";
 import { type DownwardReference, readDownwardReference } from "./downward-api.ts";

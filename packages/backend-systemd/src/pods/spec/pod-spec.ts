@@ -1,4 +1,7 @@
-/** Reads a Pod's `spec` into plain data with all defaults, so that two specs with the same meaning are equal. */
+/**
+ * Reads a Pod's `spec` into plain data with all defaults, so that two specs with the same meaning
+ * are equal.
+ */
 
 import type { Mapping } from "../../manifest.ts";
 import type { RuntimeName } from "../runtime.ts";
@@ -30,7 +33,9 @@ export interface PodHost {
   readonly runtime: RuntimeName;
 }
 
-/** A plain `podman login` is stored in the session's runtime directory, which a unit does not read. */
+/**
+ * A plain `podman login` is stored in the session's runtime directory, which a unit does not read.
+ */
 const noPullSecrets: Readonly<Record<RuntimeName, string>> = {
   podman:
     "is not supported by the systemd backend: remove it, and as root run podman login --authfile ~root/.config/containers/auth.json REGISTRY",

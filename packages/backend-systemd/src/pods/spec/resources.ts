@@ -10,7 +10,9 @@ interface Amounts {
 
 export interface Resources {
   readonly limits: Amounts;
-  /** Requests reserve nothing on a single host. A container can read them through the downward API. */
+  /**
+   * Requests reserve nothing on a single host. A container can read them through the downward API.
+   */
   readonly requests: Amounts;
 }
 

@@ -13,7 +13,10 @@ const hints = [
 const oneHost = "there is only one host, and no scheduler";
 const noToken = "no service account token is mounted";
 
-/** Accepts these fields, with a warning for each that asks for more than a cluster's default. Returns the account's name. */
+/**
+ * Accepts these fields, with a warning for each that asks for more than a cluster's default.
+ * Returns the account's name.
+ */
 export function readClusterFields(spec: Fields, hostname: string): string {
   // Kubernetes names a node by its host name in lower case.
   if ((spec.text("nodeName") ?? hostname).toLowerCase() !== hostname.toLowerCase())

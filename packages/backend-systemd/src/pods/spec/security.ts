@@ -73,7 +73,8 @@ function readSysctl(sysctl: Fields): string {
   // The runtime splits this option at commas and quotes.
   const value = sysctl.required("value", /^[^,"\r\n]+$/);
   const name = sysctl.required("name", /^[\w./-]+$/);
-  // In a name whose first separator is a slash, dots and slashes have swapped roles. The runtime accepts only the other form.
+  // In a name whose first separator is a slash, dots and slashes have swapped roles. The runtime
+  // accepts only the other form.
   const hasSlashes = /^[^.]*\//.test(name);
   const dotted = hasSlashes ? name.replaceAll(/[./]/g, (sign) => (sign === "." ? "/" : ".")) : name;
   return `${dotted}=${value}`;

@@ -9,8 +9,8 @@ import { showHistory } from "./show-history.ts";
 /** Limits for {@link checkLinearizability}. */
 export interface LinearizabilityOptions {
   /**
-   * The number of search steps, over all resources, after which the verdict is `unknown`. Default: 5,000,000. It is a
-   * count, so a history has the same verdict on every machine.
+   * The number of search steps, over all resources, after which the verdict is `unknown`. Default:
+   * 5,000,000. It is a count, so a history has the same verdict on every machine.
    */
   readonly maxSteps?: number | undefined;
 }
@@ -47,13 +47,14 @@ export type LinearizabilityVerdict =
     };
 
 /**
- * The step limit of each search while shortening a history. If it is too low, the result is only longer than needed.
+ * The step limit of each search while shortening a history. If it is too low, the result is only
+ * longer than needed.
  */
 const shorteningSteps = 20_000;
 
 /**
- * Checks linearizability: searches for an order of each resource's calls that explains every result and respects real
- * time. Resources are checked separately, and each starts absent.
+ * Checks linearizability: searches for an order of each resource's calls that explains every result
+ * and respects real time. Resources are checked separately, and each starts absent.
  *
  * Throws a TypeError for an operation that returns before it is called.
  *

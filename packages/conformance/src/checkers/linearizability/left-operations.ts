@@ -1,10 +1,15 @@
-/** The operations that a search has not placed yet, as a doubly linked list with constant-time removal. */
+/**
+ * The operations that a search has not placed yet, as a doubly linked list with constant-time
+ * removal.
+ */
 
 /** The indexes below `size`. Removed indexes must be put back in reverse order. */
 export class LeftOperations implements Iterable<number> {
   /** The initial number of indexes. */
   readonly size: number;
-  /** The next remaining index after each index. The list is circular, with `size` as its sentinel. */
+  /**
+   * The next remaining index after each index. The list is circular, with `size` as its sentinel.
+   */
   readonly #next: Int32Array;
   readonly #previous: Int32Array;
 

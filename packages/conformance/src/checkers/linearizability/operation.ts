@@ -39,8 +39,8 @@ export type OperationResult =
     }
   | {
       /**
-       * `refused`: the call changed nothing and revealed nothing, like an abort with outcome `none`. `unknown`: it
-       * may have taken effect.
+       * `refused`: the call changed nothing and revealed nothing, like an abort with outcome
+       * `none`. `unknown`: it may have taken effect.
        */
       readonly type: "deleted" | "not_found" | "conflict" | "refused" | "unknown";
     };
@@ -58,8 +58,9 @@ export interface Operation {
   /** The logical time of the call. */
   readonly call: number;
   /**
-   * The logical time of the return; equal times are concurrent. For a write with an unknown outcome, the latest time
-   * at which it can take effect, or `Infinity`. Such a write may also never take effect.
+   * The logical time of the return; equal times are concurrent. For a write with an unknown
+   * outcome, the latest time at which it can take effect, or `Infinity`. Such a write may also
+   * never take effect.
    */
   readonly return: number;
 }

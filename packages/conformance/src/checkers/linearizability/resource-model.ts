@@ -1,9 +1,10 @@
 /**
  * The sequential specification of one resource, which histories are checked against.
  *
- * Revisions are opaque names for changes. An acknowledged change reports its revision. A change with an unknown
- * outcome has an open (`undefined`) revision until some result shows it. Each revision belongs to one change, so a
- * revision that was seen before can be neither bound to an open one nor issued again.
+ * Revisions are opaque names for changes. An acknowledged change reports its revision. A change
+ * with an unknown outcome has an open (`undefined`) revision until some result shows it. Each
+ * revision belongs to one change, so a revision that was seen before can be neither bound to an
+ * open one nor issued again.
  */
 
 import type { Operation, OperationInput } from "./operation.ts";
@@ -36,8 +37,8 @@ export const absent: ResourceState = { type: "absent" };
 export const anything: ResourceState = { type: "anything" };
 
 /**
- * The state after the operation; undefined if it is impossible in this state. Unknown outcomes count as taking
- * effect.
+ * The state after the operation; undefined if it is impossible in this state. Unknown outcomes
+ * count as taking effect.
  */
 export function step(
   state: ResourceState,
@@ -148,7 +149,10 @@ function afterConflict(
   return { ...state, isNot: [...state.isNot, ifRevision].sort() };
 }
 
-/** The state after a write with an unknown outcome takes effect. Undefined if it would change nothing. */
+/**
+ * The state after a write with an unknown outcome takes effect. Undefined if it would change
+ * nothing.
+ */
 function afterUnknown(
   state: ResourceState,
   input: Write,

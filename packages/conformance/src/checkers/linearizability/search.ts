@@ -1,7 +1,7 @@
 /**
- * Looks for an order of one resource's operations that explains every result: the algorithm of Wing and Gong
- * ("Testing and Verifying Concurrent Objects", 1993) with Lowe's memory of configurations that led nowhere
- * ("Testing for linearizability", 2017).
+ * Looks for an order of one resource's operations that explains every result: the algorithm of Wing
+ * and Gong ("Testing and Verifying Concurrent Objects", 1993) with Lowe's memory of configurations
+ * that led nowhere ("Testing for linearizability", 2017).
  */
 
 import { LeftOperations } from "./left-operations.ts";
@@ -21,13 +21,19 @@ export interface SearchOutcome {
   readonly steps: number;
 }
 
-/** A search node: the operation placed last, the resulting state, and the candidates for the next operation. */
+/**
+ * A search node: the operation placed last, the resulting state, and the candidates for the next
+ * operation.
+ */
 interface Frame {
   readonly state: ResourceState;
   readonly placed: number | undefined;
   /** The highest index among the placed operations with a known outcome; -1 if there is none. */
   readonly last: number;
-  /** The latest call time among the placed operations. An operation that returned earlier can no longer be placed. */
+  /**
+   * The latest call time among the placed operations. An operation that returned earlier can no
+   * longer be placed.
+   */
   readonly latestCall: number;
   readonly candidates: readonly number[];
   next: number;
@@ -147,8 +153,9 @@ class OrderSearch implements KnownRevisions {
   }
 
   /**
-   * A memo key for the placed operations and the state. It lists the unplaced operations before `last`, which are
-   * few. The placed ones can be thousands of reads concurrent with one slow write.
+   * A memo key for the placed operations and the state. It lists the unplaced operations before
+   * `last`, which are few. The placed ones can be thousands of reads concurrent with one slow
+   * write.
    */
   #key(state: ResourceState, last: number): string {
     const key: number[] = [last];

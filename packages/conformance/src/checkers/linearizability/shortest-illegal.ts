@@ -1,10 +1,12 @@
 /**
- * Deterministically minimises an illegal history: first to its shortest illegal prefix, then by dropping operations.
+ * Deterministically minimises an illegal history: first to its shortest illegal prefix, then by
+ * dropping operations.
  *
- * Simply dropping a write could make a legal history illegal, because a read may show its value. Each step therefore
- * weakens the history in a way that keeps legal histories legal: pending calls get an unknown outcome, omitted writes
- * may have been made by other clients, a later start begins in an unknown state, and writes become optional. Whatever
- * remains illegal is illegal for the same reason as the whole history.
+ * Simply dropping a write could make a legal history illegal, because a read may show its value.
+ * Each step therefore weakens the history in a way that keeps legal histories legal: pending calls
+ * get an unknown outcome, omitted writes may have been made by other clients, a later start begins
+ * in an unknown state, and writes become optional. Whatever remains illegal is illegal for the same
+ * reason as the whole history.
  */
 
 import { prefixLength } from "../prefix-length.ts";
@@ -32,7 +34,9 @@ export interface IllegalHistory {
   readonly steps: number;
 }
 
-/** Shortens the illegal history of one resource; each of its searches has at most `maxSteps` steps. */
+/**
+ * Shortens the illegal history of one resource; each of its searches has at most `maxSteps` steps.
+ */
 export function shortestIllegal(
   operations: readonly Operation[],
   maxSteps: number,
@@ -107,7 +111,10 @@ class Shortening {
     });
   }
 
-  /** Adds the writes whose bodies or revisions these operations show, so that the output can be understood. */
+  /**
+   * Adds the writes whose bodies or revisions these operations show, so that the output can be
+   * understood.
+   */
   #withOrigins(needed: readonly Operation[]): readonly Operation[] {
     const revisions = new Set(needed.flatMap(revisionsSeen));
     const bodies = new Set(
@@ -133,12 +140,18 @@ function definiteOf(operations: readonly Operation[]): readonly Operation[] {
   return operations.filter((each) => !isOptional(each));
 }
 
-/** Puts reads first, so that they are dropped first. A write is more informative than the reads of it. */
+/**
+ * Puts reads first, so that they are dropped first. A write is more informative than the reads of
+ * it.
+ */
 function readsFirst(operations: readonly Operation[]): readonly Operation[] {
   return [...operations.filter((each) => !isChange(each)), ...operations.filter(isChange)];
 }
 
-/** Removes chunks of items, largest first, while the rest still suffice. `suffice` must be monotonic. */
+/**
+ * Removes chunks of items, largest first, while the rest still suffice. `suffice` must be
+ * monotonic.
+ */
 function thin<T>(items: readonly T[], suffice: (kept: readonly T[]) => boolean): readonly T[] {
   let kept = items;
   for (let size = items.length >> 1; size > 0; size >>= 1) {
@@ -161,7 +174,9 @@ function upTo(operations: readonly Operation[], end: number): readonly Operation
     .filter((each) => !isVoid(each));
 }
 
-/** The history from time `start` on. Writes in flight then may have taken effect before or after it. */
+/**
+ * The history from time `start` on. Writes in flight then may have taken effect before or after it.
+ */
 function from(operations: readonly Operation[], start: number): readonly Operation[] {
   return operations
     .filter((each) => each.return >= start && (each.call >= start || isChange(each)))

@@ -5,8 +5,8 @@ import { byCall, type Operation, type OperationInput, type OperationResult } fro
 const longestText = 32;
 
 /**
- * One line per operation, by call time: the client, a bar from call to return (open-ended if the outcome is unknown),
- * the call and the result. Bars that overlap are concurrent.
+ * One line per operation, by call time: the client, a bar from call to return (open-ended if the
+ * outcome is unknown), the call and the result. Bars that overlap are concurrent.
  *
  * @example
  * client 0  ├──┤          apply "1"                      → created r1

@@ -25,17 +25,21 @@ export type WatchVerdict =
     };
 
 /**
- * Checks that each watch delivered every acknowledged change once, in order and as written, unless a `reset` and a
- * replay cover it. Also checks that all watches agree on the order of each resource's changes, that no bookmark is ahead
- * of an undelivered change, and that each reader ends with the final state. Changes are matched by resource and
- * revision, so the history must include revisions.
+ * Checks that each watch delivered every acknowledged change once, in order and as written, unless
+ * a `reset` and a replay cover it. Also checks that all watches agree on the order of each
+ * resource's changes, that no bookmark is ahead of an undelivered change, and that each reader ends
+ * with the final state. Changes are matched by resource and revision, so the history must include
+ * revisions.
  *
  * @example
  * const put = { client: 1, resource: "a", input: { verb: "apply", body: "1" } } as const;
- * const history = [{ ...put, result: { type: "created", revision: "r1" }, call: 2, return: 3 }] as const;
+ * const history = [
+ *   { ...put, result: { type: "created", revision: "r1" }, call: 2, return: 3 },
+ * ] as const;
  * const events = [{ type: "bookmark", at: 1 }] as const;
  * const final = [{ resource: "a", body: "1", revision: "r1" }];
- * checkWatches(history, [{ name: "all", events, final }]).verdict; // "illegal": the write is missing
+ * checkWatches(history, [{ name: "all", events, final }]).verdict;
+ * // "illegal": the write is missing
  */
 export function checkWatches(
   history: readonly Operation[],
@@ -91,7 +95,10 @@ function endOf({ watch, known }: WatchReading): readonly WatchViolation[] {
   });
 }
 
-/** Finds two watches that deliver different changes after the same state. One of them lost or reordered an event. */
+/**
+ * Finds two watches that deliver different changes after the same state. One of them lost or
+ * reordered an event.
+ */
 function disagreements(readings: readonly WatchReading[]): readonly WatchViolation[] {
   const first = new Map<
     string,
@@ -114,8 +121,8 @@ function disagreements(readings: readonly WatchReading[]): readonly WatchViolati
 }
 
 /**
- * Finds bodies with more unexplained revisions than there were writes with an unknown outcome. Each write happens at
- * most once.
+ * Finds bodies with more unexplained revisions than there were writes with an unknown outcome. Each
+ * write happens at most once.
  */
 function inventions(
   watches: readonly ObservedWatch[],

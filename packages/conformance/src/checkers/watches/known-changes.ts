@@ -47,7 +47,10 @@ export class KnownChanges {
     return this.#acknowledged.get(versionOf(version));
   }
 
-  /** The number of writes with an unknown outcome that could have written this body before time `by`. */
+  /**
+   * The number of writes with an unknown outcome that could have written this body before time
+   * `by`.
+   */
   unknownOnes({ resource, body }: ShownResource, by: number): number {
     const calls = this.#unknown.get(keyOf(resource, body)) ?? [];
     return prefixLength(calls, (call) => call < by);

@@ -7,8 +7,8 @@ import { versionOf } from "./observed-watch.ts";
 import { violation, type WatchViolation } from "./watch-violation.ts";
 
 /**
- * A watch may omit a change that happened between its last delivered change and a replay. The call and return times
- * of the changes decide whether it can have happened in that interval.
+ * A watch may omit a change that happened between its last delivered change and a replay. The call
+ * and return times of the changes decide whether it can have happened in that interval.
  */
 export function missingChanges(
   reading: WatchReading,

@@ -6,7 +6,10 @@ export interface ShownResource {
   readonly resource: string;
   /** The string that identifies its body in the history. */
   readonly body: string;
-  /** Its revision, which is unique among this resource's versions. Another resource may have the same one. */
+  /**
+   * Its revision, which is unique among this resource's versions. Another resource may have the
+   * same one.
+   */
   readonly revision: string;
 }
 
@@ -46,15 +49,18 @@ export type ObservedEvent =
 /** An event about a resource. */
 export type ObservedChange = Extract<ObservedEvent, { readonly resource: string }>;
 
-/** One reader's events. If the reader resumes from its last cursor, the new watch's events continue the same list. */
+/**
+ * One reader's events. If the reader resumes from its last cursor, the new watch's events continue
+ * the same list.
+ */
 export interface ObservedWatch {
   /** The watch's name in messages. */
   readonly name: string;
   /** In the order in which they were read. */
   readonly events: readonly ObservedEvent[];
   /**
-   * For a watch resumed from a cursor, the reader's state before the first event. Default: the reader knows nothing,
-   * and a replay comes first.
+   * For a watch resumed from a cursor, the reader's state before the first event. Default: the
+   * reader knows nothing, and a replay comes first.
    */
   readonly knew?:
     | {
@@ -67,7 +73,8 @@ export interface ObservedWatch {
   /** Whether a resource is in the watch's scope. Default: all are. */
   readonly concerns?: ((resource: string) => boolean) | undefined;
   /**
-   * The store's state after all writes, if the watch was read to the end. Default: missing final events are allowed.
+   * The store's state after all writes, if the watch was read to the end. Default: missing final
+   * events are allowed.
    */
   readonly final?: readonly ShownResource[] | undefined;
 }

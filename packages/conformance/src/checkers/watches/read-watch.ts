@@ -1,4 +1,7 @@
-/** Replays a watch's events as a correct reader would, and finds events that are inconsistent with earlier ones. */
+/**
+ * Replays a watch's events as a correct reader would, and finds events that are inconsistent with
+ * earlier ones.
+ */
 
 import type { KnownChanges } from "./known-changes.ts";
 import {

@@ -5,9 +5,9 @@ import { showHistory } from "../linearizability/show-history.ts";
 import type { ObservedEvent } from "./observed-watch.ts";
 
 /**
- * The rules of a watch: `ordered` (all readers get a resource's changes in the order in which they happened),
- * `unique` (no change twice), `reliable` (no change missing), `faithful` (events match writes) and `bookmarkable` (no
- * bookmark ahead of an undelivered change).
+ * The rules of a watch: `ordered` (all readers get a resource's changes in the order in which they
+ * happened), `unique` (no change twice), `reliable` (no change missing), `faithful` (events match
+ * writes) and `bookmarkable` (no bookmark ahead of an undelivered change).
  */
 export type WatchRule = "ordered" | "unique" | "reliable" | "faithful" | "bookmarkable";
 

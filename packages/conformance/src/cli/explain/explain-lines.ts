@@ -10,7 +10,10 @@ import { wrap } from "../wrap.ts";
 /** The line width. A narrower terminal wraps the lines again. */
 const width = 92;
 
-/** The requirement's sentence, when it applies, its reason, its fix, the bugs that it finds, and the command that runs it. */
+/**
+ * The requirement's sentence, when it applies, its reason, its fix, the bugs that it finds, and the
+ * command that runs it.
+ */
 export function explainLines(
   requirement: Requirement,
   command: string,
@@ -18,7 +21,8 @@ export function explainLines(
   bugs: readonly string[] = [],
 ): string[] {
   const { id, level, profile, title, since, why, fix } = requirement;
-  // `conformance init` creates conformance.ts. Any other file name is unknown, so show a placeholder.
+  // `conformance init` creates conformance.ts. Any other file name is unknown, so show a
+  // placeholder.
   const subject = existsSync("conformance.ts") ? "./conformance.ts" : "./my-backend.ts";
   const standing = isProvisional(requirement)
     ? `added in ${since}; does not affect the result until the next major version`

@@ -29,7 +29,10 @@ function filesBelow(directory: string, prefix = ""): readonly string[] {
     .toSorted();
 }
 
-/** A ustar header, as POSIX defines it for pax(1). Its time is fixed, so equal files give equal bytes. */
+/**
+ * A ustar header, as POSIX defines it for pax(1). Its time is fixed, so equal files give equal
+ * bytes.
+ */
 function headerOf(path: string, size: number): Buffer {
   const header = Buffer.alloc(blockBytes);
   const octal = (value: number, offset: number, digits: number): void =>

@@ -87,7 +87,10 @@ export const concurrencyMutants: readonly Mutant[] = [
   },
 ];
 
-/** Single-flight: a caller that arrives while a call with the same key is in flight gets that call's result. */
+/**
+ * Single-flight: a caller that arrives while a call with the same key is in flight gets that call's
+ * result.
+ */
 function sharing<T>(reached: Reached): (key: string, call: () => Promise<T>) => Promise<T> {
   const flights = new Map<string, Promise<T>>();
   return (key, call) => {
@@ -141,7 +144,10 @@ function sharesSnapshots(inner: StoreBackend, reached: Reached): Partial<StoreBa
   };
 }
 
-/** A write reaches one replica immediately and the other when it is acknowledged. Reads alternate between them. */
+/**
+ * A write reaches one replica immediately and the other when it is acknowledged. Reads alternate
+ * between them.
+ */
 function readsReplicas(inner: StoreBackend, reached: Reached): Partial<StoreBackend> {
   const latest = new Map<string, Resource>();
   const behind = new Map<string, { readonly old: Resource; reads: number }>();

@@ -1,4 +1,7 @@
-/** Mutants without durability whose drivers lose writes, which the SDK's cache hides from ordinary reads. */
+/**
+ * Mutants without durability whose drivers lose writes, which the SDK's cache hides from ordinary
+ * reads.
+ */
 
 import { createBackend, type Driver, referenceKey, type StoredEntry } from "@engenho/sdk";
 import type { Mutant, Reached } from "../mutant.ts";

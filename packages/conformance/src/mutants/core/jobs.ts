@@ -110,7 +110,10 @@ export const jobMutants: readonly Mutant[] = [
   },
 ];
 
-/** Returns the envelope instead if the resource is a job in HCL that was requested in another format. */
+/**
+ * Returns the envelope instead if the resource is a job in HCL that was requested in another
+ * format.
+ */
 async function inNative(
   inner: StoreBackend,
   requested: string,

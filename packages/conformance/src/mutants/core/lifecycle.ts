@@ -250,7 +250,10 @@ export const lifecycleMutants: readonly Mutant[] = [
   },
 ];
 
-/** Only the stores of one requirement share a cache, so that concurrent requirements do not disturb each other. */
+/**
+ * Only the stores of one requirement share a cache, so that concurrent requirements do not disturb
+ * each other.
+ */
 function sharingCache(reached: Reached): Subject {
   const caches = new Map<number, Map<string, Resource>>();
   return {
@@ -294,7 +297,10 @@ function cachingIn(cache: Map<string, Resource>): Bug {
   });
 }
 
-/** Forwards each apply one turn later. If the backend has closed by then, it reports success without writing. */
+/**
+ * Forwards each apply one turn later. If the backend has closed by then, it reports success without
+ * writing.
+ */
 function dropsAtClose(inner: StoreBackend, reached: Reached): Partial<StoreBackend> {
   const isOpen = (): boolean => inner.diagnostics().state === "open";
   return {

@@ -498,7 +498,8 @@ function ignoresCompaction(
       changes: async (...args) =>
         (async function* () {
           for await (const event of await inner.changes(...args)) {
-            // Drop only the gaps that report a trimmed history. A restore also emits a gap, but stores it in the log.
+            // Drop only the gaps that report a trimmed history. A restore also emits a gap, but
+            // stores it in the log.
             if (event.type === "gap" && !system.log.includes(event)) reached();
             else yield event;
           }

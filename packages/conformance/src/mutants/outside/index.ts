@@ -1,4 +1,7 @@
-/** Mutants written by a model that knew the contract but not the suite. Each violates one sentence of the contract. */
+/**
+ * Mutants written by a model that knew the contract but not the suite. Each violates one sentence
+ * of the contract.
+ */
 
 import type { Mutant } from "../mutant.ts";
 import { outsideReadMutants } from "./read-mutants.ts";

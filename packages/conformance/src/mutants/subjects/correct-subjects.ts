@@ -11,7 +11,10 @@ import { remoteSubject } from "./remote/subject.ts";
 import { sharedMemory } from "./shared-memory.ts";
 import { distorting } from "./watch-bug.ts";
 
-/** Correct subjects with different capabilities and hooks. Together they cover nearly every requirement. */
+/**
+ * Correct subjects with different capabilities and hooks. Together they cover nearly every
+ * requirement.
+ */
 export const soundSubjects: readonly Subject[] = [
   { name: "in-memory", open: () => createInMemoryBackend() },
   {

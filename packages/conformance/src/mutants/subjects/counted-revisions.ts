@@ -4,7 +4,9 @@ import type { Revision, WriteOptions } from "@engenho/sdk";
 import type { Bug } from "./bug.ts";
 import { distorting } from "./watch-bug.ts";
 
-/** Replaces the backend's revisions with numbers counted from `base`, and calls `onCount` with each. */
+/**
+ * Replaces the backend's revisions with numbers counted from `base`, and calls `onCount` with each.
+ */
 export function countsFrom(base: number, onCount: (number: number) => void = () => {}): Bug {
   return (inner, reached) => {
     const real = new Map<string, Revision>();

@@ -1,4 +1,7 @@
-/** A driver with one file per resource on a simulated disk. It has checksums, a layout version and atomic restores. */
+/**
+ * A driver with one file per resource on a simulated disk. It has checksums, a layout version and
+ * atomic restores.
+ */
 
 import {
   BackendError,

@@ -136,7 +136,10 @@ async function rewrite(
   await disk.syncFile(path);
 }
 
-/** Wraps a disk so that each change is a storage step, and a blocked file is unreadable until it is replaced. */
+/**
+ * Wraps a disk so that each change is a storage step, and a blocked file is unreadable until it is
+ * replaced.
+ */
 function withSteps({ disk, blocked }: Place, { step }: StoreContext): SimulatedDisk {
   const stepping =
     <Args extends unknown[]>(

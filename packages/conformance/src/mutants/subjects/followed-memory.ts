@@ -1,4 +1,7 @@
-/** A subject whose drivers follow the change stream of an in-memory system that other clients also write to. */
+/**
+ * A subject whose drivers follow the change stream of an in-memory system that other clients also
+ * write to.
+ */
 
 import { setImmediate as nextTurn } from "node:timers/promises";
 import type { OutsideWriter, Subject } from "../../index.ts";
@@ -57,7 +60,8 @@ interface FollowedParts {
 }
 
 /**
- * A shared subject whose handles receive each change one turn late. A store is discarded when its last handle closes.
+ * A shared subject whose handles receive each change one turn late. A store is discarded when its
+ * last handle closes.
  */
 export function followedMemory({
   bug = () => ({}),

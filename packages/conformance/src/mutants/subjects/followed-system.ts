@@ -23,7 +23,10 @@ export class FollowedSystem {
   /** One event per position, starting at position 1. */
   readonly log: FeedEvent[] = [];
   handles = 0;
-  /** The events up to this position were discarded. A driver that needs one of them must report a gap. */
+  /**
+   * The events up to this position were discarded. A driver that needs one of them must report a
+   * gap.
+   */
   compactedTo = 0;
   /** The connection of each handle. */
   readonly connections: Set<Connection> = new Set();
@@ -38,7 +41,10 @@ export class FollowedSystem {
     return BigInt(this.log.length);
   }
 
-  /** The revision for the next position. It records whether a backend or another client made the write. */
+  /**
+   * The revision for the next position. It records whether a backend or another client made the
+   * write.
+   */
   nextRevision(by: "own" | "theirs" = "own"): Revision {
     return `${this.#epoch}-${by}-${this.log.length + 1}` as Revision;
   }

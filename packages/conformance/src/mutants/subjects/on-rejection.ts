@@ -9,13 +9,19 @@ type Verb = "apply" | "get" | "list" | "delete" | "watch" | "restore";
 /** A call that the correct backend has rejected. */
 export interface RejectedCall<Name extends Verb> {
   readonly error: BackendError;
-  /** The call's arguments, with a copy of its body, because the caller may have overwritten that since. */
+  /**
+   * The call's arguments, with a copy of its body, because the caller may have overwritten that
+   * since.
+   */
   readonly args: Parameters<StoreBackend[Name]>;
   readonly inner: StoreBackend;
   readonly reached: Reached;
 }
 
-/** Passes calls of the verb on. If one is rejected with this code, `recover` decides its result instead. */
+/**
+ * Passes calls of the verb on. If one is rejected with this code, `recover` decides its result
+ * instead.
+ */
 export function onRejection<Name extends Verb>(
   verb: Name,
   code: ErrorCode,

@@ -28,7 +28,9 @@ export function distorting(distort: Distortion): Bug {
   });
 }
 
-/** Drops the initial reset and state of a resumed watch, as if nothing had changed since its cursor. */
+/**
+ * Drops the initial reset and state of a resumed watch, as if nothing had changed since its cursor.
+ */
 export const forgetsResets: Bug = distorting(async function* (events, reached, { isResumed }) {
   let isHiding: boolean | undefined = isResumed ? undefined : false;
   for await (const event of events) {

@@ -200,7 +200,8 @@ async function forPrograms(
 }
 
 /**
- * Fails unless the history is linearizable. The message's first line summarises the violation, and the rest draw it.
+ * Fails unless the history is linearizable. The message's first line summarises the violation, and
+ * the rest draw it.
  */
 function assertOrder(history: readonly Operation[], what: string): void {
   const outcome = checkLinearizability(history);

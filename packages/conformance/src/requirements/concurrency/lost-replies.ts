@@ -83,7 +83,9 @@ async function interruptEachStage(store: Instance, verb: Verb): Promise<void> {
   }
 }
 
-/** Uses a precondition where it can, because a write that is sent twice then conflicts with itself. */
+/**
+ * Uses a precondition where it can, because a write that is sent twice then conflicts with itself.
+ */
 function startWrite(
   backend: StoreBackend,
   verb: Verb,

@@ -33,7 +33,8 @@ async function abortedSignalsReject({ backend }: CheckContext): Promise<void> {
   const read = () => assertResolves(backend.get(present.ref, present.format), "get");
   const { revision } = await read();
   const signal = AbortSignal.abort(new Error("given up"));
-  // Fill any caches first. Cached results and `unchanged` are the shortcuts most likely to ignore the signal.
+  // Fill any caches first. Cached results and `unchanged` are the shortcuts most likely to ignore
+  // the signal.
   for (const { call } of verbCalls(present).filter(isRead)) await rejection(call(backend));
   for (const each of [present, fixturesOf(backend).manifest({ name: "present", value: 2 })])
     await assertVerbsReject(backend, each, "aborted", "with an aborted signal", { signal });

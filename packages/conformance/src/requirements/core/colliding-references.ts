@@ -23,10 +23,15 @@ const standIns = ["undefined", "null", "_cluster", "-", "_", "default", "none", 
 /** References that must be stored separately. */
 type Group = readonly [ResourceRef, ...ResourceRef[]];
 
-/** The maximum length of a field, which exceeds what most file systems and databases allow in a name. */
+/**
+ * The maximum length of a field, which exceeds what most file systems and databases allow in a
+ * name.
+ */
 const longest = 253;
 
-/** Groups of distinct references. Some naive key scheme gives all members of a group the same key. */
+/**
+ * Groups of distinct references. Some naive key scheme gives all members of a group the same key.
+ */
 export const collidingReferences: readonly Group[] = [
   ...separators.flatMap((between) => orders.map((order) => joinedAlike(order, between))),
   // A store may join the fields of a long reference before hashing it.

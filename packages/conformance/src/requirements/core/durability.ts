@@ -30,7 +30,10 @@ import { acceptsAnything, declares, isDurable } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
 import { collidingReferences } from "./colliding-references.ts";
 
-/** One of these names exactly fills a file name. In others, an index block ends inside a multi-byte character. */
+/**
+ * One of these names exactly fills a file name. In others, an index block ends inside a multi-byte
+ * character.
+ */
 const wide = Array.from({ length: 300 }, (_, i) => ({
   kind: "A",
   name: i < 130 ? "n".repeat(253 - i) : "\u{1f600}".repeat(250) + i,

@@ -57,7 +57,10 @@ export const errorRequirements: readonly Requirement[] = [
   }),
 ];
 
-/** Calls with wrong argument types. Each has exactly one fault, because the order of checks is unspecified. */
+/**
+ * Calls with wrong argument types. Each has exactly one fault, because the order of checks is
+ * unspecified.
+ */
 function wrongCalls(
   backend: StoreBackend,
   { ref, format, body }: Manifest,

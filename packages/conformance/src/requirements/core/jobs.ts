@@ -1,4 +1,7 @@
-/** CORE-038, CORE-039 and CORE-069: Nomad jobs in HCL, which are identified without being changed or evaluated. */
+/**
+ * CORE-038, CORE-039 and CORE-069: Nomad jobs in HCL, which are identified without being changed or
+ * evaluated.
+ */
 
 import {
   assertBytes,

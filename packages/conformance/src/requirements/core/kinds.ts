@@ -151,7 +151,8 @@ async function defaultNamespacesAreAsDeclared({
     const entries = [snapshotEntry(bare), snapshotEntry(full)] as const;
     if (restores(capabilities)) {
       const restoring = backend.restore(encodeSnapshot(entries));
-      // A store that accepts any kind may keep both, because its resources can predate the default namespace.
+      // A store that accepts any kind may keep both, because its resources can predate the default
+      // namespace.
       const mayKeep =
         domainOf(capabilities.kinds, "*") !== undefined && !(await rejection(restoring));
       if (!mayKeep || (await backend.list(kind, undefined, bare.format)).items.length < 2)

@@ -1,4 +1,6 @@
-/** CORE-025 and CORE-117 to CORE-119: mistakes in how stores and resources are laid out in a system. */
+/**
+ * CORE-025 and CORE-117 to CORE-119: mistakes in how stores and resources are laid out in a system.
+ */
 
 import { encodeSnapshot } from "@engenho/sdk";
 import { assertEqual, assertResolves } from "../../checkers/assertions.ts";

@@ -160,7 +160,10 @@ async function closeWaitsForWrites(context: CheckContext): Promise<void> {
   await closeDuring(other, [first, restoring.then(() => manifests.at(-1) ?? first)]);
 }
 
-/** Closes the store immediately, or once the first write has settled. By then all of the writes count as accepted. */
+/**
+ * Closes the store immediately, or once the first write has settled. By then all of the writes
+ * count as accepted.
+ */
 async function closeDuring(
   store: Instance,
   writes: readonly Promise<Manifest>[],
@@ -178,7 +181,8 @@ async function closeDuring(
   const count = backend.resourceCount();
   const answers = await withResultTimeout(settled, "a write called before close did not settle");
   const errors = answers.flatMap((each) => ("reason" in each ? [each.reason as BackendError] : []));
-  // If `close` reached its time limit, the writes in flight have an unknown outcome and may land later.
+  // If `close` reached its time limit, the writes in flight have an unknown outcome and may land
+  // later.
   if (!isAtOnce && errors.every(({ outcome }) => outcome === "none")) {
     assert(backend.resourceCount() <= count, "a write took effect after close resolved");
     const dropped = errors.filter(({ code }) => code === "closed").length;

@@ -25,7 +25,8 @@ import { acceptsAnything, declares, hasOwnManifests } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
 
 export const listRequirements: readonly Requirement[] = [
-  // CORE-077 and CORE-078 are SHOULDs, because older wrappers inherit these capabilities without implementing them.
+  // CORE-077 and CORE-078 are SHOULDs, because older wrappers inherit these capabilities without
+  // implementing them.
   {
     id: "CORE-077",
     level: "SHOULD",

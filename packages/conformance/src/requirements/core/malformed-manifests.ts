@@ -109,8 +109,8 @@ export const malformedManifests = (): readonly MalformedManifest[] => [
 ];
 
 /**
- * Repeats each text with blank lines before the fault, because a large body may be parsed less strictly or only in
- * part.
+ * Repeats each text with blank lines before the fault, because a large body may be parsed less
+ * strictly or only in part.
  */
 function table(format: ResourceFormat, bodies: typeof yaml): MalformedManifest[] {
   return Object.entries(bodies).flatMap(([what, text]) => {

@@ -160,7 +160,8 @@ async function invalidReferencesAreRejected({
   capabilities,
 }: CheckContext): Promise<void> {
   const fixtures = fixturesOf(backend);
-  // Store and cache the resources that an empty namespace or a lone surrogate could be confused with.
+  // Store and cache the resources that an empty namespace or a lone surrogate could be confused
+  // with.
   for (const namespace of fixtures.acceptsAnything() ? [null, "\ufffd"] : []) {
     const { ref, format, body } = fixtures.manifest({ name: "harmless", namespace });
     await backend.apply(format, body);

@@ -1,4 +1,6 @@
-/** CORE-016 to CORE-018, CORE-020 and CORE-021: reopening a store and sharing it between handles. */
+/**
+ * CORE-016 to CORE-018, CORE-020 and CORE-021: reopening a store and sharing it between handles.
+ */
 
 import { BackendError, type StoreBackend } from "@engenho/sdk";
 import { assertBytes, assertEqual, fail, rejection, show } from "../../checkers/assertions.ts";
@@ -63,7 +65,8 @@ export const sharingRequirements: readonly Requirement[] = [
       "With `externalWrites`, a handle's reads and watches show writes made through other handles, without any call to prompt it.",
     why: "A controller that misses other clients' changes acts on outdated state.",
     fix: "Feed the system's change notifications into reads and watches, or declare `externalWrites: false`.",
-    // If the store is not shared, only the `outside` hook can write to it, and the external profile tests that.
+    // If the store is not shared, only the `outside` hook can write to it, and the external profile
+    // tests that.
     appliesTo: allOf(
       declares("externalWrites", true),
       anyOf(

@@ -45,7 +45,10 @@ __proto__: &shared {polluted: true}
 list: [~, true, [], {}]
 `;
 
-/** Fails unless the body has the tricky manifest's value, with every digit and the key order preserved. */
+/**
+ * Fails unless the body has the tricky manifest's value, with every digit and the key order
+ * preserved.
+ */
 export function assertTrickyValue(adapter: FormatAdapter, body: Uint8Array, what: string): void {
   const expected = new TextEncoder().encode(trickyJson);
   assertSameValue([adapter, body], [k8sJson, expected], what);
@@ -63,7 +66,10 @@ export function assertSameValue(
   assertEqual(plain(adapter.parse?.(body) ?? null), plain(other.parse?.(expected) ?? null), what);
 }
 
-/** Strings that a careless translation turns into numbers, booleans or null. They use only characters that any system accepts. */
+/**
+ * Strings that a careless translation turns into numbers, booleans or null. They use only
+ * characters that any system accepts.
+ */
 export const misleadingTexts: readonly string[] = [
   "007",
   "0400",
@@ -81,7 +87,9 @@ export const misleadingTexts: readonly string[] = [
   "NaN",
 ];
 
-/** Converts mappings to lists of pairs, so that comparing two values also compares their key order. */
+/**
+ * Converts mappings to lists of pairs, so that comparing two values also compares their key order.
+ */
 function plain(value: ManifestValue): unknown {
   if (value instanceof Map)
     return [...value].map(([key, part]) => [key, plain(part as ManifestValue)]);

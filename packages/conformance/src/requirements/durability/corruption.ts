@@ -20,8 +20,8 @@ import { isDurable, supportsPreconditions, supportsRestore } from "../conditions
 import type { Requirement } from "../requirement.ts";
 
 /**
- * Applies if the subject has this optional `damage` hook. No capability requires it, so nothing is skipped without
- * it.
+ * Applies if the subject has this optional `damage` hook. No capability requires it, so nothing is
+ * skipped without it.
  */
 function hasDamageHook(way: keyof Damage): Condition {
   return condition(

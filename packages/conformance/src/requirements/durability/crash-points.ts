@@ -1,6 +1,6 @@
 /**
- * Takes crash images throughout a write: at each storage step if the subject has `steps`, otherwise at event loop
- * turns.
+ * Takes crash images throughout a write: at each storage step if the subject has `steps`, otherwise
+ * at event loop turns.
  */
 
 import { assert, assertResolves } from "../../checkers/assertions.ts";
@@ -24,9 +24,10 @@ interface CrashImage {
 export interface CrashingStore {
   readonly store: Instance;
   /**
-   * Makes a write, and opens a crash image from each of its crash points and from just after it. If the subject has
-   * `steps`, the store is then closed and each step of closing is a crash point too, because deferred work happens
-   * there at the latest. `onStep` receives the steps of opening the images.
+   * Makes a write, and opens a crash image from each of its crash points and from just after it. If
+   * the subject has `steps`, the store is then closed and each step of closing is a crash point
+   * too, because deferred work happens there at the latest. `onStep` receives the steps of opening
+   * the images.
    */
   lastWrite(
     write: () => Promise<unknown>,
@@ -35,7 +36,10 @@ export interface CrashingStore {
   ): Promise<readonly CrashImage[]>;
 }
 
-/** Without `steps`, the first crash points are consecutive event loop turns. Later ones are increasingly far apart. */
+/**
+ * Without `steps`, the first crash points are consecutive event loop turns. Later ones are
+ * increasingly far apart.
+ */
 const pointsAtEachTurn = 8;
 
 /** Opens a fresh store. */
@@ -84,7 +88,10 @@ export async function openCrashingStore(
   return { store, lastWrite };
 }
 
-/** Waits for the next crash point: one turn at first, later 1, 2, 4, … ms, but no longer than the write takes. */
+/**
+ * Waits for the next crash point: one turn at first, later 1, 2, 4, … ms, but no longer than the
+ * write takes.
+ */
 async function pause(point: number, written: Promise<unknown>): Promise<void> {
   if (point < pointsAtEachTurn) return nextTurn();
   const done = written.then(

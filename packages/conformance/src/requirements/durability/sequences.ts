@@ -1,5 +1,6 @@
 /**
- * Durability requirements about crashes during short write sequences, and about revisions and cursors after a crash.
+ * Durability requirements about crashes during short write sequences, and about revisions and
+ * cursors after a crash.
  */
 
 import type { Capabilities } from "@engenho/sdk";
@@ -118,8 +119,8 @@ export const durabilitySequenceRequirements: readonly Requirement[] = [
 ];
 
 /**
- * Uses bodies larger than a typical block, page or chunk, up to `maxBodyBytes`. Power loss uses smaller ones, because
- * each sync is a crash point too.
+ * Uses bodies larger than a typical block, page or chunk, up to `maxBodyBytes`. Power loss uses
+ * smaller ones, because each sync is a crash point too.
  */
 async function crashLargeWrites(context: CheckContext): Promise<void> {
   const { backend, capabilities, subject } = context;
@@ -139,13 +140,18 @@ async function crashLargeWrites(context: CheckContext): Promise<void> {
     await crashSequence(context, "cutPower", [large("a", 150_000)]);
 }
 
-/** The number of sequences tested concurrently. A disk-backed store spends most of its time waiting. */
+/**
+ * The number of sequences tested concurrently. A disk-backed store spends most of its time waiting.
+ */
 const lanes = 4;
 
 /** Quick mode starts no sequence of several writes after this time, and reports how many it ran. */
 const quickModeLimitMs = 3_000;
 
-/** The number of parts that the sequences are split into, so that several worker processes can share them. */
+/**
+ * The number of parts that the sequences are split into, so that several worker processes can share
+ * them.
+ */
 const shards = 4;
 
 function crashEverySequence(
@@ -171,8 +177,8 @@ function crashEverySequence(
 }
 
 /**
- * Crashes the last write at every crash point; each shorter prefix is tested as its own sequence. Each crash image
- * must then accept that write again, or `next`.
+ * Crashes the last write at every crash point; each shorter prefix is tested as its own sequence.
+ * Each crash image must then accept that write again, or `next`.
  */
 async function crashSequence(
   context: CheckContext,

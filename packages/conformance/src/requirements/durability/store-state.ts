@@ -1,6 +1,7 @@
 /**
- * The states of the exhaustive crash checks: each resource's value by name. These checks branch at every write and
- * crash point, so their states are immutable values. The scenarios' model follows a single timeline.
+ * The states of the exhaustive crash checks: each resource's value by name. These checks branch at
+ * every write and crash point, so their states are immutable values. The scenarios' model follows a
+ * single timeline.
  */
 
 import { BackendError, encodeSnapshot, type Resource, type StoreBackend } from "@engenho/sdk";
@@ -94,8 +95,8 @@ function snapshotOf(backend: StoreBackend, state: State): Uint8Array {
 }
 
 /**
- * Fails unless a crash image accepts this write. It also reopens the image, because a record appended after a torn
- * one is lost only then.
+ * Fails unless a crash image accepts this write. It also reopens the image, because a record
+ * appended after a torn one is lost only then.
  */
 export async function assertAcceptsWrite(
   end: Instance,

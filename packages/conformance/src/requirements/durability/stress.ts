@@ -1,4 +1,7 @@
-/** The long scenarios of the durability profile. Sizes slightly exceed common page, batch and log sizes: 128, 1,024 and 2,048. */
+/**
+ * The long scenarios of the durability profile. Sizes slightly exceed common page, batch and log
+ * sizes: 128, 1,024 and 2,048.
+ */
 
 import {
   applyAll,

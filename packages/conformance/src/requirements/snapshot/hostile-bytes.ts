@@ -1,4 +1,6 @@
-/** Small inputs designed to make a decoder allocate too much, recurse too deeply or never finish. */
+/**
+ * Small inputs designed to make a decoder allocate too much, recurse too deeply or never finish.
+ */
 
 import type { ResourceRef } from "@engenho/sdk";
 import { CborEncoder, concat } from "../../fixtures/cbor-encodings.ts";
@@ -16,7 +18,10 @@ function repeated(...bytes: readonly number[]): Uint8Array {
   return whole;
 }
 
-/** Malicious snapshots. Some have the malicious value inside the reference or envelope of a valid entry. */
+/**
+ * Malicious snapshots. Some have the malicious value inside the reference or envelope of a valid
+ * entry.
+ */
 export function hostileSnapshots(
   ref: ResourceRef,
 ): readonly { readonly what: string; readonly snapshot: Uint8Array }[] {

@@ -1,4 +1,6 @@
-/** Snapshot requirements about a snapshot's contents, the effect of a restore, and concurrent calls. */
+/**
+ * Snapshot requirements about a snapshot's contents, the effect of a restore, and concurrent calls.
+ */
 
 import { applySamples, assertSamples } from "../../fixtures/apply-manifests.ts";
 import { Fixtures } from "../../fixtures/fixtures.ts";

@@ -169,7 +169,8 @@ async function failureRejectsEveryWatch(context: CheckContext): Promise<void> {
   next.catch(() => {}); // checked below
   await failStore(context);
   await assertRejects(next, "unavailable", "a pending next() when the store failed");
-  // Events that were already queued may still be delivered, but the iteration must end with an error.
+  // Events that were already queued may still be delivered, but the iteration must end with an
+  // error.
   const what = "a watch with unread events on a failed store";
   for (const each of [unread, overflowed])
     await assertRejects(each.drain(what), "unavailable", what);

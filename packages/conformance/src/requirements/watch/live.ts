@@ -1,4 +1,7 @@
-/** Watch requirements about what a watch delivers: the initial state, live events, resuming and resets. */
+/**
+ * Watch requirements about what a watch delivers: the initial state, live events, resuming and
+ * resets.
+ */
 
 import { Fixtures } from "../../fixtures/fixtures.ts";
 import {

@@ -1,4 +1,7 @@
-/** The long scenarios of the watch profile. Sizes slightly exceed common page, batch and log sizes: 128, 1,024 and 2,048. */
+/**
+ * The long scenarios of the watch profile. Sizes slightly exceed common page, batch and log sizes:
+ * 128, 1,024 and 2,048.
+ */
 
 import { isQuickMode } from "../../runner/check-settings.ts";
 import {
@@ -67,7 +70,8 @@ export const watchStressRequirements: readonly Requirement[] = [
     isBroad: true,
     check: stressScenarios({
       scripts: [
-        // The second stall lets the reader take one event, so that a ring buffer wraps around before it grows.
+        // The second stall lets the reader take one event, so that a ring buffer wraps around
+        // before it grows.
         [
           resumeFromOldCursors({ writes: 2_200 }),
           crashAndRecover(),

@@ -1,4 +1,6 @@
-/** Records every call, hook and watch event of a requirement's stores, for the trace of a failure. */
+/**
+ * Records every call, hook and watch event of a requirement's stores, for the trace of a failure.
+ */
 
 import type { ResourceList } from "@engenho/sdk";
 import { captureArgument, captureResult } from "./capture.ts";
@@ -19,7 +21,9 @@ const storesOfResults = new WeakMap<HistoryEntry, StoreHistory>();
 /** Beyond this many entries, a store forgets the older half of its calls and events. */
 const maxEntries = 10_000;
 
-/** The clock that the stores of one requirement share. It keeps only the last active store alive. */
+/**
+ * The clock that the stores of one requirement share. It keeps only the last active store alive.
+ */
 export class CallHistory {
   /** The number of the running scenario's current step. */
   step = 0;
@@ -41,13 +45,19 @@ export class CallHistory {
     return ++this.#time;
   }
 
-  /** Marks the stores created since this time as belonging to a failed scenario. They go on closing in the background. */
+  /**
+   * Marks the stores created since this time as belonging to a failed scenario. They go on closing
+   * in the background.
+   */
   abandonStoresSince(time: number): void {
     this.#abandoned.from = Math.min(this.#abandoned.from, time);
     this.#abandoned.to = ++this.#time;
   }
 
-  /** Remembers when an error arose. A check may go on to use other stores before it throws the error. */
+  /**
+   * Remembers when an error arose. A check may go on to use other stores before it throws the
+   * error.
+   */
   markFailure(error: unknown): void {
     if (typeof error !== "object" || error === null || this.#failures.has(error)) return;
     this.#failures.set(error, this.position);
@@ -59,8 +69,8 @@ export class CallHistory {
   }
 
   /**
-   * Where a failure arose, given the error and its causes. Checks use several stores at once, so the
-   * last active one is only the fallback.
+   * Where a failure arose, given the error and its causes. Checks use several stores at once, so
+   * the last active one is only the fallback.
    */
   positionOf(errors: readonly Error[]): HistoryPosition {
     const [marked = this.position] = errors.flatMap((error) => this.#failures.get(error) ?? []);

@@ -1,4 +1,7 @@
-/** Reduces arguments and results to what a trace shows, so that the history does not keep large bodies alive. */
+/**
+ * Reduces arguments and results to what a trace shows, so that the history does not keep large
+ * bodies alive.
+ */
 
 import type { Resource, ResourceList, WatchEvent } from "@engenho/sdk";
 

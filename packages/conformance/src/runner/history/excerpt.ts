@@ -42,7 +42,8 @@ function choose(all: readonly HistoryLine[], message: string): HistoryLine[] {
   );
   const suspect = lines.findIndex(({ isSuspect }) => isSuspect);
   const upToFailure = suspect < 0 ? lines : lines.slice(0, suspect + 4);
-  // An earlier call of any sort may be the cause: a list that filled a cache, a rejection that kept a lock.
+  // An earlier call of any sort may be the cause: a list that filled a cache, a rejection that kept
+  // a lock.
   const sorts = Map.groupBy(upToFailure, ({ entry, outcome }) => `${entry.name} ${outcome}`);
   return [
     ...upToFailure.slice(-8),

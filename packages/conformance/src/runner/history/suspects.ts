@@ -1,4 +1,7 @@
-/** Links results to their calls, so that a result which is checked long after it arrived is marked in the trace. */
+/**
+ * Links results to their calls, so that a result which is checked long after it arrived is marked
+ * in the trace.
+ */
 
 import type { HistoryEntry } from "./history-entry.ts";
 

@@ -35,7 +35,9 @@ export interface Script {
   readonly turns: number;
 }
 
-/** Runs a script. Calls `onAnswer` after each acknowledged call and `onEnd` when the kill is due. */
+/**
+ * Runs a script. Calls `onAnswer` after each acknowledged call and `onEnd` when the kill is due.
+ */
 export async function runScript(
   backend: StoreBackend,
   { clients, acknowledged, turns }: Script,

@@ -81,7 +81,9 @@ export function trackHandles(): () => void {
   };
 }
 
-/** One line for each handle of a scope that is still alive: `a timer made at src/driver.ts:12:5`. */
+/**
+ * One line for each handle of a scope that is still alive: `a timer made at src/driver.ts:12:5`.
+ */
 export function leakedHandles(scope: RequirementScope): string[] {
   const lines: string[] = [];
   for (const handle of scope.handles.values()) {

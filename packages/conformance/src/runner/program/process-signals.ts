@@ -1,4 +1,7 @@
-/** Pauses and kills the process group of a driver program. Everything here blocks, so that no other write starts meanwhile. */
+/**
+ * Pauses and kills the process group of a driver program. Everything here blocks, so that no other
+ * write starts meanwhile.
+ */
 
 import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";

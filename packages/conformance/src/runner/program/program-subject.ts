@@ -17,10 +17,16 @@ import { truncateEntry } from "./truncate-entry.ts";
 /** Small, so that stores with few resources have several pages. */
 const FIRST_PAGE_SIZE = 2;
 
-/** Unbuffered, Python would hide a missing flush, and would lose the rest of a write that a pause interrupts. */
+/**
+ * Unbuffered, Python would hide a missing flush, and would lose the rest of a write that a pause
+ * interrupts.
+ */
 const environment = { ...process.env, PYTHONUNBUFFERED: undefined };
 
-/** The running programs of one subject. A store is identified by its directory, also when it lives on a server. */
+/**
+ * The running programs of one subject. A store is identified by its directory, also when it lives
+ * on a server.
+ */
 class Programs {
   readonly #command: readonly string[];
   readonly #template: string | undefined;

@@ -1,6 +1,9 @@
 /** Splits the value of `--exec` into words. */
 
-/** Quotes group words, and a backslash escapes the next character. Nothing is expanded. Undefined if a quote is not closed. */
+/**
+ * Quotes group words, and a backslash escapes the next character. Nothing is expanded. Undefined if
+ * a quote is not closed.
+ */
 export function splitCommand(text: string): readonly string[] | undefined {
   const words: string[] = [];
   let word: string | undefined;

@@ -13,7 +13,10 @@ import {
 
 const KEPT_BYTES = 20;
 
-/** Most programs store whatever bytes they are given. For one that validates envelopes, the entry's file is truncated instead. */
+/**
+ * Most programs store whatever bytes they are given. For one that validates envelopes, the entry's
+ * file is truncated instead.
+ */
 export async function truncateEntry(
   driver: Driver,
   ref: ResourceRef,

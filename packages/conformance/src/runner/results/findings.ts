@@ -49,7 +49,9 @@ export class Findings {
     }
   }
 
-  /** Adds timeouts. On an overloaded machine they are inconclusive, unless there is another problem. */
+  /**
+   * Adds timeouts. On an overloaded machine they are inconclusive, unless there is another problem.
+   */
   addTimeouts(kind: FailureKind, late: readonly string[], measureSlowness: MeasureSlowness): void {
     const isOnlyProblem = late.length > 0 && this.problems.length === 0;
     const slowness = isOnlyProblem ? measureSlowness() : undefined;

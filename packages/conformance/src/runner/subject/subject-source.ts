@@ -30,7 +30,9 @@ export function rememberSource(subject: Subject, source: SubjectSource): void {
   sources.set(subject, source);
 }
 
-/** Where the command loaded the subject from. Its `module` may be that of a subject that it copies. */
+/**
+ * Where the command loaded the subject from. Its `module` may be that of a subject that it copies.
+ */
 export function loadedFrom(subject: Subject): SubjectSource | undefined {
   return sources.get(subject);
 }

@@ -35,7 +35,10 @@ export interface Sample {
 export interface ManifestRequest extends ResourceRef {
   /** A format that the backend declares for the kind. The suite builds `native` bodies itself. */
   readonly format: ResourceFormat;
-  /** Letters, digits and `_`, from one to as many as `maxBodyBytes` has room for. It may look like a number: `007`. */
+  /**
+   * Letters, digits and `_`, from one to as many as `maxBodyBytes` has room for. It may look like a
+   * number: `007`.
+   */
   readonly value: string;
   /** A second field with the same alphabet as `value`. If it is undefined, omit the field. */
   readonly extra?: string;
@@ -172,8 +175,10 @@ export interface Subject {
    *
    * @example
    * manifest: {
-   *   write: ({ kind, name, namespace, value, extra }) =>
-   *     JSON.stringify({ apiVersion: "v1", kind, metadata: { name, namespace }, data: { value, extra } }),
+   *   write: ({ kind, name, namespace, value, extra }) => {
+   *     const metadata = { name, namespace };
+   *     return JSON.stringify({ apiVersion: "v1", kind, metadata, data: { value, extra } });
+   *   },
    *   read: (_, body) => /"?value"?: *"?(\w+)/.exec(new TextDecoder().decode(body))?.[1],
    * }
    */

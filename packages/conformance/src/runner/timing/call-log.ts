@@ -46,7 +46,9 @@ export class CallLog {
   /** Every call with its arguments and result. */
   readonly history: CallHistory = new CallHistory();
 
-  /** Returns a proxy for the backend that records its calls here, and in the history of its store. */
+  /**
+   * Returns a proxy for the backend that records its calls here, and in the history of its store.
+   */
   observe(
     backend: StoreBackend,
     opening?: { readonly store: StoreHistory; readonly entry: HistoryEntry },

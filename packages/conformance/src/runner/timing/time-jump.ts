@@ -25,7 +25,8 @@ async function canFireTimersEarly(): Promise<boolean> {
     if (Reflect.get(timer, "_idleTimeout") !== delay) return false;
     if (typeof Reflect.get(timer, "_idleStart") !== "number") return false;
     fireEarly(timer, delay);
-    // Several turns: after a stall, Node may run an older list of timers before the one that holds this timer.
+    // Several turns: after a stall, Node may run an older list of timers before the one that holds
+    // this timer.
     for (let turn = 0; turn < 20 && !hasFired; turn++) await sleep(5);
     return hasFired;
   } finally {

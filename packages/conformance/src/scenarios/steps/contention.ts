@@ -12,7 +12,10 @@ import { externalWrite, externalWriteAll, verifyAllHandles } from "./other-clien
 import { learnOutcome } from "./outcome.ts";
 import { buildSnapshot, manyRefs } from "./snapshots.ts";
 
-/** Makes conditional writes right after another client has made their revision stale, without a read in between. */
+/**
+ * Makes conditional writes right after another client has made their revision stale, without a read
+ * in between.
+ */
 export function writeWithStaleRevision(): Step {
   return step(async (scenario, random) => {
     for (const action of ["replaces", "removes", "changes and changes back"])
@@ -53,8 +56,8 @@ export function writeWithStaleRevision(): Step {
 }
 
 /**
- * After each change by another client, the handle applies its own last body, applies the other client's body, or
- * deletes.
+ * After each change by another client, the handle applies its own last body, applies the other
+ * client's body, or deletes.
  */
 export function writeAfterExternalChange(): Step {
   return step(async (scenario, random) => {
@@ -76,7 +79,8 @@ export function writeAfterExternalChange(): Step {
 }
 
 /**
- * Another client and the handle replace one resource in turn. A late external change then surfaces in a later round.
+ * Another client and the handle replace one resource in turn. A late external change then surfaces
+ * in a later round.
  */
 export function alternateWithExternalWrites({ times = 1 }: { readonly times?: number } = {}): Step {
   return sizedStep(times, async (scenario, random, size) => {
@@ -110,7 +114,10 @@ export function writeAlongsideExternalClient({
   });
 }
 
-/** Another client creates resources during a restore. Each may or may not remain, but reads and watches must agree. */
+/**
+ * Another client creates resources during a restore. Each may or may not remain, but reads and
+ * watches must agree.
+ */
 export function createExternallyDuringRestore({
   count = 1,
 }: { readonly count?: number } = {}): Step {
@@ -140,7 +147,10 @@ export function createExternallyDuringRestore({
   });
 }
 
-/** Another client writes, and the model is not updated: a backend without `externalWrites` must show none of it. */
+/**
+ * Another client writes, and the model is not updated: a backend without `externalWrites` must show
+ * none of it.
+ */
 export function writeExternallyUnseen(): Step {
   return step(async (scenario, random) => {
     scenario.record(

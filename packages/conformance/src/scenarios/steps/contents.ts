@@ -1,4 +1,7 @@
-/** Steps that vary what is written: similar names, bodies at block boundaries, and strings that formats mishandle. */
+/**
+ * Steps that vary what is written: similar names, bodies at block boundaries, and strings that
+ * formats mishandle.
+ */
 
 import { BackendError, referenceKey, type ResourceRef } from "@engenho/sdk";
 import { rejection } from "../../checkers/assertions.ts";
@@ -17,8 +20,8 @@ import { reopenAndVerify } from "./crashes.ts";
 import { reopen } from "./reopening.ts";
 
 /**
- * Applies, lists and watches resources that differ in one field only, in ways that paths, patterns or collations
- * confuse.
+ * Applies, lists and watches resources that differ in one field only, in ways that paths, patterns
+ * or collations confuse.
  */
 export function applySimilarReferences({
   field,
@@ -62,8 +65,8 @@ export function applySimilarReferences({
 }
 
 /**
- * Concurrently reads scopes whose kind and namespace join to the same key. A store may share results or streams by
- * such a key.
+ * Concurrently reads scopes whose kind and namespace join to the same key. A store may share
+ * results or streams by such a key.
  */
 export function readCollidingScopes(): Step {
   return step(async (scenario, random) => {
@@ -120,7 +123,10 @@ export function applyOrDelete({
   });
 }
 
-/** Writes a resource in each format and reads it in each format: with `get` and `list`, or with watches. */
+/**
+ * Writes a resource in each format and reads it in each format: with `get` and `list`, or with
+ * watches.
+ */
 export function writeEveryFormat({ readBy }: { readonly readBy: "reads" | "watches" }): Step {
   return step(async (scenario, random) => {
     const { bodies, watches } = scenario;
@@ -155,7 +161,9 @@ export function writeEveryFormat({ readBy }: { readonly readBy: "reads" | "watch
   });
 }
 
-/** Deletes the resources whose fields are prefixes of other references, or patterns that match them. */
+/**
+ * Deletes the resources whose fields are prefixes of other references, or patterns that match them.
+ */
 export function deletePrefixNames(): Step {
   return step(async (scenario) => {
     const refs = scenario.model
@@ -177,7 +185,10 @@ export function applyLongestReferences({ count }: { readonly count: number }): S
   });
 }
 
-/** Writes one name in every kind and namespace. Neither a precondition nor a write may affect the other resources. */
+/**
+ * Writes one name in every kind and namespace. Neither a precondition nor a write may affect the
+ * other resources.
+ */
 export function writeSameNameEverywhere(): Step {
   return step(async (scenario, random) => {
     const refs = scenario.population.places.map((place) => ({ ...place, name: "same" }));
@@ -220,8 +231,8 @@ export function writeSameNameEverywhere(): Step {
 }
 
 /**
- * Applies bodies of up to `maxKiB`: payloads and envelopes that fill a block exactly, and characters that span two
- * blocks.
+ * Applies bodies of up to `maxKiB`: payloads and envelopes that fill a block exactly, and
+ * characters that span two blocks.
  */
 export function applyManySizes({ maxKiB = 1 }: { readonly maxKiB?: number } = {}): Step {
   return sizedStep(maxKiB, async (scenario, random, size) => {
@@ -253,7 +264,8 @@ export function applyManySizes({ maxKiB = 1 }: { readonly maxKiB?: number } = {}
       const excess = bodies.opaque(other, shorter).body.length - length;
       await scenario.apply(bodies.opaque(other, shorter.subarray(excess)));
     }
-    // Encoded as an integer array, a payload is twice as large. A system that cannot store that much may reject it.
+    // Encoded as an integer array, a payload is twice as large. A system that cannot store that
+    // much may reject it.
     const plain = bodies.opaque(next(), Buffer.alloc(room, 0xff));
     const head = bodies.opaque(plain.ref, new Uint8Array()).body.fill(0x9f, -1);
     const body = Buffer.concat([head, Buffer.alloc(2 * room, "18ff", "hex"), Uint8Array.of(0xff)]);
@@ -264,13 +276,17 @@ export function applyManySizes({ maxKiB = 1 }: { readonly maxKiB?: number } = {}
     const call = scenario.issue(write);
     if (!BackendError.is((await rejection(call))?.value, "too_large"))
       await scenario.expect(write, call);
-    // An empty payload, padding, line endings, and the magic bytes of gzip, zlib and a byte order mark.
+    // An empty payload, padding, line endings, and the magic bytes of gzip, zlib and a byte order
+    // mark.
     for (const hex of ["", "0000", "ff0d0a0a20", "1f8b0800", "789c01", "efbbbfff"])
       await scenario.apply(bodies.opaque(next(), Buffer.from(hex, "hex")));
   });
 }
 
-/** Applies bodies that look equal to a store that compares samples, checksums, decoded text or values. */
+/**
+ * Applies bodies that look equal to a store that compares samples, checksums, decoded text or
+ * values.
+ */
 export function applyNearlyEqualBodies(): Step {
   return step(async (scenario, random) => {
     const { bodies } = scenario;
@@ -283,7 +299,8 @@ export function applyNearlyEqualBodies(): Step {
     ];
     if (bodies.acceptsAnyBytes) {
       const payload = Buffer.alloc(Math.min(300_000, scenario.capabilities.maxBodyBytes), 0xff);
-      // Pairs with equal CRC-32 or Java hash, swapped bytes, a case difference, and two invalid UTF-8 bytes.
+      // Pairs with equal CRC-32 or Java hash, swapped bytes, a case difference, and two invalid
+      // UTF-8 bytes.
       for (const hex of ["0000000000", "410671db01", "4242", "4161", "6141", "6161", "fe", "fd"]) {
         payload.write(hex, Math.floor(payload.length * 0.61) + 1, "hex");
         chain.push(bodies.opaque(ref, payload));
@@ -301,8 +318,8 @@ export function applyNearlyEqualBodies(): Step {
 }
 
 /**
- * Applies bodies that differ in bytes or format but not in value. After translation, only the revision shows the
- * change.
+ * Applies bodies that differ in bytes or format but not in value. After translation, only the
+ * revision shows the change.
  */
 export function applyOtherEncodings(): Step {
   return step(async (scenario, random) => {
@@ -344,7 +361,10 @@ export function applyOtherEncodings(): Step {
   });
 }
 
-/** Applies strings that look like numbers, booleans or syntax, and reads them in the other text format. */
+/**
+ * Applies strings that look like numbers, booleans or syntax, and reads them in the other text
+ * format.
+ */
 export function translateTrickyStrings(): Step {
   return step(async (scenario, random) => {
     const { bodies } = scenario;
@@ -387,8 +407,8 @@ export function translateTrickyStrings(): Step {
 }
 
 /**
- * Makes later bodies large. They use other code paths: chunks, multipart uploads, and pages, logs and queues limited
- * by size.
+ * Makes later bodies large. They use other code paths: chunks, multipart uploads, and pages, logs
+ * and queues limited by size.
  */
 export function useLargeBodies({ kiB = 1 }: { readonly kiB?: number } = {}): Step {
   return sizedStep(kiB, async (scenario, _, size) => {
@@ -397,7 +417,10 @@ export function useLargeBodies({ kiB = 1 }: { readonly kiB?: number } = {}): Ste
   });
 }
 
-/** Applies pairs with equal content, which a store may deduplicate or cache by hash, then deletes one of each pair. */
+/**
+ * Applies pairs with equal content, which a store may deduplicate or cache by hash, then deletes
+ * one of each pair.
+ */
 export function applyDuplicateContent(): Step {
   return step(async (scenario, random) => {
     const { bodies } = scenario;

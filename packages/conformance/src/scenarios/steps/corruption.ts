@@ -101,9 +101,9 @@ export const createCorrupt: Probe = async (scenario, entry) => {
 };
 
 /**
- * Corrupts some resources with a `damage` hook, checks that only those are unreadable, and repairs them. A stress
- * scenario runs every probe. `writes` is the number of other writes before the repair; above 1, more resources are
- * corrupted.
+ * Corrupts some resources with a `damage` hook, checks that only those are unreadable, and repairs
+ * them. A stress scenario runs every probe. `writes` is the number of other writes before the
+ * repair; above 1, more resources are corrupted.
  */
 export function corruptAndRepair({
   repair,
@@ -124,8 +124,8 @@ export function corruptAndRepair({
     if (!scenario.isAlone) return scenario.skipStep(needs.singleHandle);
     if (repair === "restore" && !restores(scenario.capabilities))
       return scenario.skipStep(needs.restore);
-    // Use unique names, because a hook may corrupt everything with a given name. Use a simple kind and namespace,
-    // which a store can recover from the path.
+    // Use unique names, because a hook may corrupt everything with a given name. Use a simple kind
+    // and namespace, which a store can recover from the path.
     const { kind } = fixturesOf(scenario.backend);
     const place =
       scenario.isStress &&
@@ -150,7 +150,8 @@ export function corruptAndRepair({
     );
     await closeHandles(scenario);
     await scenario.instance.damage(hook, first.ref);
-    // The hook may fail to find the others: after the first corrupt entry, or because of an unusual name.
+    // The hook may fail to find the others: after the first corrupt entry, or because of an unusual
+    // name.
     for (const { ref } of rest) await rejection(scenario.instance.damage(hook, ref));
     await reopenClosed(scenario);
     const corrupted = [first];

@@ -33,8 +33,8 @@ export function reopenAndVerify(): Step {
 }
 
 /**
- * Compares a reopened store with the model. A stress scenario first makes a random call, because any verb may come
- * first.
+ * Compares a reopened store with the model. A stress scenario first makes a random call, because
+ * any verb may come first.
  */
 async function verifyAfterOpening(scenario: Scenario, random: Random): Promise<void> {
   const first = random.pick([
@@ -50,8 +50,9 @@ async function verifyAfterOpening(scenario: Scenario, random: Random): Promise<v
 }
 
 /**
- * Crashes during writes or a restore, then continues with the crash image. The crash point is an acknowledgement, an
- * event loop turn or a storage step: the one numbered `at`, or else a random one.
+ * Crashes during writes or a restore, then continues with the crash image. The crash point is an
+ * acknowledgement, an event loop turn or a storage step: the one numbered `at`, or else a random
+ * one.
  */
 export function crashDuring({
   verb,
@@ -63,8 +64,8 @@ export function crashDuring({
   readonly count?: number;
 }): Step {
   return sizedStep(count, async (scenario, random, size) => {
-    // Long recovery scenarios test leftover temporary files, which a power loss might remove, so they always use
-    // `crash`.
+    // Long recovery scenarios test leftover temporary files, which a power loss might remove, so
+    // they always use `crash`.
     const by = at !== undefined && size > 1 ? "crash" : scenario.nextCrashHook();
     if (by === undefined) return scenario.skipStep(needs.crash);
     const built =
@@ -119,8 +120,8 @@ export function crashDuring({
 }
 
 /**
- * Crashes a new store at one point of a write, then makes more writes, which meet its torn records and temporary
- * files.
+ * Crashes a new store at one point of a write, then makes more writes, which meet its torn records
+ * and temporary files.
  */
 export function crashThenWrite({
   verb,
@@ -149,8 +150,8 @@ export function crashThenWrite({
 }
 
 /**
- * Makes the system fail permanently. The store must report the failure, and keep its acknowledged writes after a
- * reopen.
+ * Makes the system fail permanently. The store must report the failure, and keep its acknowledged
+ * writes after a reopen.
  */
 export function failSystemBefore({
   verb,
@@ -191,8 +192,8 @@ export function failSystemBefore({
     }));
     const first = verb === "apply" ? [] : (built ?? model.refs().slice(0, 1));
     const met = await firstRejection(issueAll(scenario, random, first, 1));
-    // A subject may fail only its puts. A restore that fails during staging has a known outcome, so the store need not
-    // fail.
+    // A subject may fail only its puts. A restore that fails during staging has a known outcome, so
+    // the store need not fail.
     const isFinal =
       BackendError.is(met, "unavailable") && met.outcome === "unknown" && !met.retryable;
     if (!(built ? isFinal : met) && !(await firstRejection(issueAll(scenario, random, fresh))))

@@ -9,7 +9,10 @@ import { runStep, type Step, step } from "../step.ts";
 import { reopenAndVerify } from "./crashes.ts";
 import { isShared, verifyAllHandles } from "./other-clients.ts";
 
-/** The key of the SDK's hook. It is a registered symbol, so it also works if the subject uses another copy of the SDK. */
+/**
+ * The key of the SDK's hook. It is a registered symbol, so it also works if the subject uses
+ * another copy of the SDK.
+ */
 const auditKey = Symbol.for("engenho.backend.auditDriver");
 
 type Audit = (refs: readonly ResourceRef[]) => Promise<

@@ -1,4 +1,6 @@
-/** Steps for the optional methods that only say what a write would do. The model does not change. */
+/**
+ * Steps for the optional methods that only say what a write would do. The model does not change.
+ */
 
 import { referenceKey } from "@engenho/sdk";
 import { assert } from "../../checkers/assertions.ts";

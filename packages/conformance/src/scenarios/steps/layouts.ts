@@ -116,7 +116,9 @@ async function fill(scenario: Scenario, all: readonly Entry[]): Promise<void> {
 /** What drivers append to a key for its temporary copy, its lock, its chunks or its metadata. */
 const helperWords = ["tmp", "temp", "new", "old", "bak", "lock", "meta", "part-1", "0", "1"];
 
-/** Writes and deletes a resource next to others whose names a driver might use for its helper keys. */
+/**
+ * Writes and deletes a resource next to others whose names a driver might use for its helper keys.
+ */
 export function writeNextToHelperNames(): Step {
   return step(async (scenario, random) => {
     const { bodies, population } = scenario;
@@ -146,7 +148,9 @@ export function writeNextToHelperNames(): Step {
   });
 }
 
-/** Deletes `count` neighbours. A system that keeps delete markers then has pages without a resource. */
+/**
+ * Deletes `count` neighbours. A system that keeps delete markers then has pages without a resource.
+ */
 export function deleteNeighbours({ count }: { readonly count: number }): Step {
   return sizedStep(count, async (scenario, random, size) => {
     const sorted = scenario.model.refs().toSorted(compareReferences);

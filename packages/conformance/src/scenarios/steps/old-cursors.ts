@@ -29,8 +29,9 @@ interface Listing {
 }
 
 /**
- * Saves cursors, reopens the store, and resumes from them after fewer, as many and more writes than the first run had.
- * The store need not be durable, so this step cannot use the model. It ends by switching to a new store.
+ * Saves cursors, reopens the store, and resumes from them after fewer, as many and more writes than
+ * the first run had. The store need not be durable, so this step cannot use the model. It ends by
+ * switching to a new store.
  */
 export function resumeCursorsOfEarlierRun(): Step {
   return step(async (scenario, random) => {
@@ -78,7 +79,10 @@ async function listNames(scenario: Scenario, { kind, namespace, format }: Scope)
   return { cursor, names: new Set(items.map(({ ref }) => ref.name)) };
 }
 
-/** Fails unless a reader that resumes from `since` ends up with `expected`. It must have `created` by the first bookmark. */
+/**
+ * Fails unless a reader that resumes from `since` ends up with `expected`. It must have `created`
+ * by the first bookmark.
+ */
 async function assertCatchesUp(
   backend: StoreBackend,
   { kind, namespace, format }: Scope,

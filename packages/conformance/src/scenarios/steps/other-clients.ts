@@ -22,7 +22,10 @@ export const hasExternalWriter = (scenario: Scenario): boolean =>
   scenario.capabilities.externalWrites &&
   (scenario.context.subject.outside !== undefined || isShared(scenario));
 
-/** Opens another handle while five clients write. Each resource is written once, so a missed change stays missed. */
+/**
+ * Opens another handle while five clients write. Each resource is written once, so a missed change
+ * stays missed.
+ */
 export function openHandleDuringWrites({
   pace,
   writes = 1,
@@ -87,8 +90,8 @@ export function closeSecondHandle(): Step {
 }
 
 /**
- * Closes the first handle, which may own a connection or poller that the others share. Then continues with a new
- * store.
+ * Closes the first handle, which may own a connection or poller that the others share. Then
+ * continues with a new store.
  */
 export function closeFirstHandle(): Step {
   return step(async (scenario, random) => {
@@ -106,7 +109,10 @@ export function closeFirstHandle(): Step {
   });
 }
 
-/** Compares every handle with the model. Watches come first, because a read could prompt a handle to catch up. */
+/**
+ * Compares every handle with the model. Watches come first, because a read could prompt a handle to
+ * catch up.
+ */
 export function verifyAllHandles(): Step {
   return step(async (scenario, random) => {
     await scenario.watches.settle();
@@ -120,8 +126,8 @@ export function verifyAllHandles(): Step {
 }
 
 /**
- * Writes long and short bodies through all handles concurrently, so that writes commit in a different order than they
- * start.
+ * Writes long and short bodies through all handles concurrently, so that writes commit in a
+ * different order than they start.
  */
 export function writeThroughAllHandles({ count = 1 }: { readonly count?: number } = {}): Step {
   return sizedStep(count, async (scenario, random, size) => {
@@ -189,7 +195,10 @@ export function writeExternally({ count = 1 }: { readonly count?: number } = {})
   });
 }
 
-/** Another client changes a resource and reverts it before the handle reads. Only the revision shows the change. */
+/**
+ * Another client changes a resource and reverts it before the handle reads. Only the revision shows
+ * the change.
+ */
 export function changeAndRevertExternally(): Step {
   return step(async (scenario, random) => {
     if (!hasExternalWriter(scenario)) return scenario.skipStep(needs.externalWrites);
@@ -210,17 +219,22 @@ export function changeAndRevertExternally(): Step {
   });
 }
 
-/** Another client makes more changes than a change stream batches or retains, while the handle is idle. */
+/**
+ * Another client makes more changes than a change stream batches or retains, while the handle is
+ * idle.
+ */
 export function floodExternally({ count = 1 }: { readonly count?: number } = {}): Step {
   return sizedStep(count, async (scenario, random, size) => {
     if (!hasExternalWriter(scenario)) return scenario.skipStep(needs.externalWrites);
     scenario.record(
       `another client writes and removes ${plural(size, "resource")} without a pause`,
     );
-    // If reads can lag, an intermediate state could still appear later, so write each resource only once.
+    // If reads can lag, an intermediate state could still appear later, so write each resource only
+    // once.
     const repeated = scenario.capabilities.reads === "linearizable" ? 140 : 0;
     await mapConcurrently(manyRefs(scenario, size), 40, async (ref, i) => {
-      // Write some resources several times in a row, because a stream may merge the changes in one batch.
+      // Write some resources several times in a row, because a stream may merge the changes in one
+      // batch.
       for (let left = i < repeated ? i % 4 : 0; left >= 0; left--)
         await externalWrite(scenario, scenario.change(random, ref, 0.5));
     });
@@ -229,7 +243,8 @@ export function floodExternally({ count = 1 }: { readonly count?: number } = {})
 }
 
 /**
- * One step per verb, in which that verb is the first call after an external change. The body's length stays the same.
+ * One step per verb, in which that verb is the first call after an external change. The body's
+ * length stays the same.
  */
 export const firstCallsAfterExternalWrite: readonly Step[] = eachVerbAfter(
   async (scenario, random) => {

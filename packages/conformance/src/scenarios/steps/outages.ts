@@ -26,8 +26,8 @@ import { applyMany, buildSnapshot, manyRefs } from "./snapshots.ts";
 import { watchAll } from "./watches.ts";
 
 /**
- * Disconnects the handle during writes while another client keeps writing. The handle must reconnect by itself, and
- * its watches must continue or report the outage.
+ * Disconnects the handle during writes while another client keeps writing. The handle must
+ * reconnect by itself, and its watches must continue or report the outage.
  */
 export function disconnectDuringWrites({
   externalWrites = 1,
@@ -79,7 +79,10 @@ export function disconnectDuringWrites({
   });
 }
 
-/** While the handle is disconnected, another handle makes `appliesBefore` applies and then one large restore. */
+/**
+ * While the handle is disconnected, another handle makes `appliesBefore` applies and then one large
+ * restore.
+ */
 export function restoreWhileDisconnected({
   appliesBefore,
   count = 1,
@@ -109,8 +112,8 @@ export function restoreWhileDisconnected({
 }
 
 /**
- * Another client writes while the handle is disconnected, and the system then discards its change history. The handle
- * cannot replay those changes, so it must notice the gap and reload.
+ * Another client writes while the handle is disconnected, and the system then discards its change
+ * history. The handle cannot replay those changes, so it must notice the gap and reload.
  */
 export function compactWhileDisconnected({
   externalWrites,
@@ -275,7 +278,10 @@ function withoutStalls(
   });
 }
 
-/** Each watch must catch up, or reject with `unavailable` or `timeout`. Those that reject are closed. */
+/**
+ * Each watch must catch up, or reject with `unavailable` or `timeout`. Those that reject are
+ * closed.
+ */
 async function settleAfterOutage({ watches }: Scenario): Promise<void> {
   for (const reader of watches.readers) {
     const failure = await rejection(reader.settleAfterOutage());

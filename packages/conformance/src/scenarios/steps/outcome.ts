@@ -40,7 +40,10 @@ export function issueAll(
   return [...keys].map((key) => ({ key, entry: what.entries.get(key), call }));
 }
 
-/** Reads each resource, fails unless it is in one of its possible states, and records that state in the model. */
+/**
+ * Reads each resource, fails unless it is in one of its possible states, and records that state in
+ * the model.
+ */
 export async function learnOutcome(
   scenario: Scenario,
   possible: Possible,
@@ -81,7 +84,10 @@ function missing(error: unknown): undefined {
   if (!BackendError.is(error, "not_found")) throw error;
 }
 
-/** Records a write with an unknown outcome, and the next apply of that resource, which settles its state (CONC-005). */
+/**
+ * Records a write with an unknown outcome, and the next apply of that resource, which settles its
+ * state (CONC-005).
+ */
 export async function decide(
   scenario: Scenario,
   unknown: Write,
@@ -115,7 +121,10 @@ export async function settleWrite(
     );
 }
 
-/** After a write with an unknown outcome, checks that a `get` agrees with the lists before and after it. */
+/**
+ * After a write with an unknown outcome, checks that a `get` agrees with the lists before and after
+ * it.
+ */
 export async function assertGetAgreesWithList(
   scenario: Scenario,
   { ref, entry }: Write,

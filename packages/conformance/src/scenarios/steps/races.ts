@@ -21,7 +21,9 @@ import { catchUp, useHandle, verifyGet, verifyList, verifyState } from "../verif
 import { assertGetAgreesWithList, decide, settleWrite } from "./outcome.ts";
 import { manyRefs } from "./snapshots.ts";
 
-/** Writes a few resources without waiting for results. The writes must take effect in call order. */
+/**
+ * Writes a few resources without waiting for results. The writes must take effect in call order.
+ */
 export function writeWithoutWaiting({ count = 1 }: { readonly count?: number } = {}): Step {
   return sizedStep(count, async (scenario, random, size) => {
     const refs = random.some(scenario.population.refs, 1 + random.below(5));
@@ -65,8 +67,8 @@ export function writeWithoutWaiting({ count = 1 }: { readonly count?: number } =
 }
 
 /**
- * Runs sequences of three calls from "apply A", "apply B" and "delete" without waiting. No call may be merged or
- * dropped.
+ * Runs sequences of three calls from "apply A", "apply B" and "delete" without waiting. No call may
+ * be merged or dropped.
  */
 export function writeTriples({ count = 1 }: { readonly count?: number } = {}): Step {
   return sizedStep(count, async (scenario, random, size) => {
@@ -88,7 +90,8 @@ export function writeTriples({ count = 1 }: { readonly count?: number } = {}): S
       await scenario.write({ ref, entry: entries[first] });
       const calls = [];
       for (const i of rest) {
-        // Later rounds make the third call after the first has settled, while the second is still queued.
+        // Later rounds make the third call after the first has settled, while the second is still
+        // queued.
         if (way >= 54 && calls.length === 2) await Promise.allSettled([calls[0]?.call]);
         calls.push({ ref, entry: entries[i], call: scenario.issue({ ref, entry: entries[i] }) });
       }
@@ -104,7 +107,10 @@ export function writeTriples({ count = 1 }: { readonly count?: number } = {}): S
   });
 }
 
-/** Races conditional writes with the same revision, spread over all handles. Exactly one must take effect. */
+/**
+ * Races conditional writes with the same revision, spread over all handles. Exactly one must take
+ * effect.
+ */
 export function raceOnRevision({ writers = 1 }: { readonly writers?: number } = {}): Step {
   return sizedStep(writers, async (scenario, random, size) => {
     const ref = scenario.ref(random);
@@ -163,8 +169,9 @@ async function assertOneWinner(
 }
 
 /**
- * Opens a second handle, and races one conditional write through each handle, for every pair of verbs. Most rounds start
- * both in the same tick, so that both read the revision before either writes. The others delay the second write.
+ * Opens a second handle, and races one conditional write through each handle, for every pair of
+ * verbs. Most rounds start both in the same tick, so that both read the revision before either
+ * writes. The others delay the second write.
  */
 export function raceTwoHandles({ rounds }: { readonly rounds: number }): Step {
   const pairs = [
@@ -189,7 +196,8 @@ export function raceTwoHandles({ rounds }: { readonly rounds: number }): Step {
       const mustExist = verbs[0] !== "create";
       if (scenario.model.present.has(referenceKey(ref)) !== mustExist)
         await scenario.write(scenario.change(random, ref, 1));
-      // Each handle sees the current revision first, so that only the system can detect the conflict.
+      // Each handle sees the current revision first, so that only the system can detect the
+      // conflict.
       for (const handle of scenario.handles) {
         await useHandle(scenario, handle);
         await verifyGet(scenario, ref, format);
@@ -209,7 +217,10 @@ export function raceTwoHandles({ rounds }: { readonly rounds: number }): Step {
   });
 }
 
-/** Several clients each increment a counter three times, by reading it and writing it back with `ifRevision`. */
+/**
+ * Several clients each increment a counter three times, by reading it and writing it back with
+ * `ifRevision`.
+ */
 export function incrementCounter({ clients }: { readonly clients: number }): Step {
   return sizedStep(clients, async (scenario, _, size) => {
     const { backend } = scenario;
@@ -277,8 +288,8 @@ export function swapOnlyResource({ times = 1 }: { readonly times?: number } = {}
 }
 
 /**
- * Aborts a random write while it is in flight or queued. It must report its outcome correctly and affect no other
- * write.
+ * Aborts a random write while it is in flight or queued. It must report its outcome correctly and
+ * affect no other write.
  */
 export function abortOneWrite(): Step {
   return step((scenario, random) =>
@@ -287,8 +298,9 @@ export function abortOneWrite(): Step {
 }
 
 /**
- * Aborts applies and deletes after an increasing number of microtasks. Each has its own resource, so a late effect
- * stays visible. With `rewrite`, each aborted write is followed immediately by another apply.
+ * Aborts applies and deletes after an increasing number of microtasks. Each has its own resource,
+ * so a late effect stays visible. With `rewrite`, each aborted write is followed immediately by
+ * another apply.
  */
 export function abortAtEveryDelay({ rewrite }: { readonly rewrite: boolean }): Step {
   return step(async (scenario, random) => {
@@ -382,8 +394,8 @@ async function abortWrite(
 }
 
 /**
- * Aborts more writes than a pool or batch holds, through one signal: while all are queued, or when some have just
- * started.
+ * Aborts more writes than a pool or batch holds, through one signal: while all are queued, or when
+ * some have just started.
  */
 export function abortManyWrites({
   when,

@@ -39,8 +39,9 @@ export async function readMany(
 }
 
 /**
- * Lists, snapshots or watches while one client alternately writes the first and last resources. A read in pages sees
- * only some of those writes. `reads` limits the number of reads during each write.
+ * Lists, snapshots or watches while one client alternately writes the first and last resources. A
+ * read in pages sees only some of those writes. `reads` limits the number of reads during each
+ * write.
  */
 export function readDuringWrites({
   verb,
@@ -75,7 +76,8 @@ export function readDuringWrites({
       const readers: Reader[] = [];
       const results: { from: number; to: number; reading: Reading }[] = [];
       const when = `during concurrent writes (${verb === "list" ? "CONC-007" : "SNAP-017"})`;
-      // Starts just before a write, and repeats the read while that write is in flight, up to `size` times.
+      // Starts just before a write, and repeats the read while that write is in flight, up to
+      // `size` times.
       const read = async (from: number): Promise<void> => {
         for (let i = 0; i < size && states.length === from + 1; i++) {
           if (verb === "watch") readers.push(await watches.open(request));
@@ -124,7 +126,10 @@ async function readToEnd(watch: AsyncIterable<unknown>): Promise<void> {
   for await (const _ of watch);
 }
 
-/** Makes concurrent reads and aborts the first of each verb. Reads must not share results, signals or buffers. */
+/**
+ * Makes concurrent reads and aborts the first of each verb. Reads must not share results, signals
+ * or buffers.
+ */
 export function readConcurrently(): Step {
   return step(async (scenario, random) => {
     const { backend, population } = scenario;
@@ -163,8 +168,8 @@ export function readConcurrently(): Step {
 }
 
 /**
- * Reads before and during one write. Each read must show the old or the new state, and must not leave a stale cache
- * entry.
+ * Reads before and during one write. Each read must show the old or the new state, and must not
+ * leave a stale cache entry.
  */
 export function readDuringOneWrite({
   verb,
@@ -220,7 +225,8 @@ export function readDuringOneWrite({
       verb === "restore"
         ? scenario.restore({ bytes: snapshotOf(entries.values()), entries, text: "a snapshot" })
         : scenario.write({ ref, entry });
-    // Read right after the write only sometimes, because it can hide a stale cache entry from an earlier read.
+    // Read right after the write only sometimes, because it can hide a stale cache entry from an
+    // earlier read.
     calls.push(awaitedLater(random.chance(0.5) ? writing.then(readAgain) : writing));
     for (const pace of random.chance(0.5) ? paces : [])
       calls.push(awaitedLater(pause(random, pace).then(read)));
@@ -229,7 +235,10 @@ export function readDuringOneWrite({
   });
 }
 
-/** From this step on, the scenario overwrites every buffer that it has passed to the backend or received from it. */
+/**
+ * From this step on, the scenario overwrites every buffer that it has passed to the backend or
+ * received from it.
+ */
 export function overwriteBuffers(): Step {
   return step(async (scenario) => {
     scenario.record(
@@ -240,8 +249,8 @@ export function overwriteBuffers(): Step {
 }
 
 /**
- * Compares each list item with `get`. With semantic fidelity, the model cannot tell whether two reads have the same
- * bytes.
+ * Compares each list item with `get`. With semantic fidelity, the model cannot tell whether two
+ * reads have the same bytes.
  */
 export function compareListWithGet(): Step {
   return step(async ({ backend, bodies, population }) => {
@@ -256,7 +265,9 @@ export function compareListWithGet(): Step {
   });
 }
 
-/** Gets every resource that was ever written, which can be more than a cache's first level holds. */
+/**
+ * Gets every resource that was ever written, which can be more than a cache's first level holds.
+ */
 export function getEverything(): Step {
   return step(async (scenario, random) => {
     scenario.record("get every resource that was ever written");

@@ -19,7 +19,10 @@ import { issueAll, learnOutcome, type Possible } from "./outcome.ts";
 import { buildSnapshot, manyRefs, restoreWhileReading, takeSnapshot } from "./snapshots.ts";
 import { watchAll } from "./watches.ts";
 
-/** Closes and reopens the store without reading. A read could load state that the next call forgets to load. */
+/**
+ * Closes and reopens the store without reading. A read could load state that the next call forgets
+ * to load.
+ */
 export function reopen(): Step {
   return step(async (scenario) => {
     if (!scenario.isDurable) return scenario.skipStep(needs.reopen);
@@ -43,8 +46,8 @@ export function crashAndRecover(): Step {
 }
 
 /**
- * One step per verb, in which that verb is the first call after `prepare`. `prepare` returns the resource that it
- * wrote.
+ * One step per verb, in which that verb is the first call after `prepare`. `prepare` returns the
+ * resource that it wrote.
  */
 export function eachVerbAfter(
   prepare: (scenario: Scenario, random: Random) => Promise<Entry | undefined>,
@@ -100,8 +103,8 @@ const rewrittenRef = (scenario: Scenario): ResourceRef => ({
 });
 
 /**
- * Applies one fixed resource repeatedly, then tries its stale revisions. It holds the store's newest revisions, so a
- * counter that goes back gives it one of them again.
+ * Applies one fixed resource repeatedly, then tries its stale revisions. It holds the store's
+ * newest revisions, so a counter that goes back gives it one of them again.
  */
 export function rewriteOne({ times = 1 }: { readonly times?: number } = {}): Step {
   return sizedStep(times, async (scenario, random, size) => {
@@ -138,9 +141,9 @@ export function deleteOne(): Step {
 }
 
 /**
- * Makes many writes to a few resources, to trigger log compaction and rotation. No resource is written twice between
- * two crash images, so a later write cannot hide a lost one. The set of resources shifts, so some are never written
- * again.
+ * Makes many writes to a few resources, to trigger log compaction and rotation. No resource is
+ * written twice between two crash images, so a later write cannot hide a lost one. The set of
+ * resources shifts, so some are never written again.
  */
 export function churnWrites({
   clients,
@@ -166,8 +169,8 @@ export function churnWrites({
 }
 
 /**
- * Takes crash images during writes that have more storage steps than the first ones, because those compact or rotate
- * a log.
+ * Takes crash images during writes that have more storage steps than the first ones, because those
+ * compact or rotate a log.
  */
 function crashingAtRareSteps(scenario: Scenario, first: number): (write: Write) => Promise<void> {
   let [count, usual, left] = [0, 0, 16];
@@ -191,7 +194,10 @@ function written(state: Map<string, Entry>, { ref, entry }: Write): Map<string, 
   return entry === undefined ? state : state.set(referenceKey(ref), entry);
 }
 
-/** Takes a crash image as each write is acknowledged. The writes start together, or staggered at the given pace. */
+/**
+ * Takes a crash image as each write is acknowledged. The writes start together, or staggered at the
+ * given pace.
+ */
 export function crashAtAcknowledgements({
   pace,
   writes = 1,
@@ -230,14 +236,20 @@ export function crashAtAcknowledgements({
   });
 }
 
-/** Closes the store during `count` concurrent writes. Acknowledged writes must survive, and rejected ones must not appear. */
+/**
+ * Closes the store during `count` concurrent writes. Acknowledged writes must survive, and rejected
+ * ones must not appear.
+ */
 export function closeDuringWrites({ count }: { readonly count: number }): Step {
   return sizedStep(count, (scenario, random, size) =>
     closeDuring("writes", scenario, random, size),
   );
 }
 
-/** Closes the store during a restore of at least 30 resources, or during `count` writes if the backend has no restore. */
+/**
+ * Closes the store during a restore of at least 30 resources, or during `count` writes if the
+ * backend has no restore.
+ */
 export function closeDuringRestore({ count = 1 }: { readonly count?: number } = {}): Step {
   return sizedStep(count, (scenario, random, size) =>
     closeDuring("restore", scenario, random, size),
@@ -304,8 +316,8 @@ export function switchToNewStore(): Step {
 }
 
 /**
- * Rewrites the resource that had the highest revision while the store reissues old revisions. If a counter has gone
- * back, this resource soon gets its own old revision again.
+ * Rewrites the resource that had the highest revision while the store reissues old revisions. If a
+ * counter has gone back, this resource soon gets its own old revision again.
  */
 export function rewritePastOldRevisions(): Step {
   return step(async (scenario, random) => {

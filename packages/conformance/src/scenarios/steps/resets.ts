@@ -16,7 +16,10 @@ import { resumeFromEachEvent, resumeSavedCursors, unknownCursor } from "./watche
 /** The default `bufferLimit`. */
 const defaultLimit = 1_024;
 
-/** Queues `bufferLimit + excess` events for two stalled readers, one of which has not read its initial state. */
+/**
+ * Queues `bufferLimit + excess` events for two stalled readers, one of which has not read its
+ * initial state.
+ */
 export function fillWatchBuffer({
   excess,
   bufferLimit = 1,
@@ -71,7 +74,9 @@ export function fillWatchBuffer({
   });
 }
 
-/** Resumes from the given cursors, or else from the saved ones. Each watch must start with a reset. */
+/**
+ * Resumes from the given cursors, or else from the saved ones. Each watch must start with a reset.
+ */
 export function resumeExpectingReset({
   cursors = [],
 }: { readonly cursors?: readonly string[] } = {}): Step {
@@ -100,7 +105,8 @@ export function resumeExpectingReset({
 }
 
 /**
- * Restores while two watches are open: one that is up to date and one that has read nothing. Each must get one reset.
+ * Restores while two watches are open: one that is up to date and one that has read nothing. Each
+ * must get one reset.
  */
 export function restoreExpectingOneReset(): Step {
   return step(async (scenario, random) => {
@@ -150,7 +156,8 @@ export function stayIdle({ seconds = 1 }: { readonly seconds?: number } = {}): S
         if (hasExternalWriter(scenario))
           await externalWrite(scenario, theirs).then(() => scenario.watches.settle());
         await catchUp(scenario);
-        // Write before checking any counts, because a watch that has rejected no longer counts as a subscriber.
+        // Write before checking any counts, because a watch that has rejected no longer counts as a
+        // subscriber.
         await scenario.writeAll(scenario.plan(random, scenario.population.refs), 1);
         scenario.watches.release();
         await scenario.watches.settle();
@@ -161,7 +168,8 @@ export function stayIdle({ seconds = 1 }: { readonly seconds?: number } = {}): S
         await assertCrashImage(scenario, "after the idle period");
       };
       const failure = await rejection(goOn());
-      // A suspended process may lose its lease or connection. That is allowed if the backend reports it.
+      // A suspended process may lose its lease or connection. That is allowed if the backend
+      // reports it.
       if (failure !== undefined && !isOutage(failure.value)) throw failure.value;
       for (const reader of scenario.watches.readers)
         await rejection(scenario.watches.end(reader, ["close"]));
@@ -178,7 +186,9 @@ export function stayIdle({ seconds = 1 }: { readonly seconds?: number } = {}): S
   });
 }
 
-/** Checks that a reader has its full buffer again after a reset caused by an overflow or a restore. */
+/**
+ * Checks that a reader has its full buffer again after a reset caused by an overflow or a restore.
+ */
 export function refillBufferAfterReset(): Step {
   return step(async (scenario, random) => {
     const [{ kind }] = scenario.population.places;

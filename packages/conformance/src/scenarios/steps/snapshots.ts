@@ -28,7 +28,10 @@ import { assertGetAgreesWithList, learnOutcome } from "./outcome.ts";
 import { readMany } from "./reads.ts";
 import { saveListCursors } from "./watches.ts";
 
-/** Applies `count` resources in one namespace, with more concurrent writes than a typical pool or batch holds. */
+/**
+ * Applies `count` resources in one namespace, with more concurrent writes than a typical pool or
+ * batch holds.
+ */
 export function applyMany({ count = 1 }: { readonly count?: number } = {}): Step {
   return sizedStep(count, async (scenario, random, size) => {
     const [place] = scenario.population.places;
@@ -73,7 +76,10 @@ export function takeSnapshot(): Step {
   });
 }
 
-/** Calls `look` on each of the first event loop turns of a call, then at growing intervals, until the call settles. */
+/**
+ * Calls `look` on each of the first event loop turns of a call, then at growing intervals, until
+ * the call settles.
+ */
 async function during(
   call: Promise<unknown>,
   check: (point: number) => Promise<unknown>,
@@ -91,7 +97,10 @@ async function during(
   await Promise.all([call, ...checks]);
 }
 
-/** Restores `count` resources. If the restore is atomic, concurrent reads must show the old or the new state. */
+/**
+ * Restores `count` resources. If the restore is atomic, concurrent reads must show the old or the
+ * new state.
+ */
 export function restoreWhileReading({ count = 1 }: { readonly count?: number } = {}): Step {
   return sizedStep(count, async (scenario, random, size) => {
     if (!restores(scenario.capabilities)) return scenario.skipStep(needs.restore);
@@ -144,7 +153,10 @@ export function restoreLastSnapshot(): Step {
   });
 }
 
-/** Takes crash images during an atomic restore. Each must have the complete old or the complete new state. */
+/**
+ * Takes crash images during an atomic restore. Each must have the complete old or the complete new
+ * state.
+ */
 export function crashDuringAtomicRestore({ count = 1 }: { readonly count?: number } = {}): Step {
   return sizedStep(count, async (scenario, random, size) => {
     if (!restores(scenario.capabilities) || scenario.capabilities.restore !== "atomic")
@@ -163,7 +175,8 @@ export function crashDuringAtomicRestore({ count = 1 }: { readonly count?: numbe
     if (hasSteps)
       scenario.steps.listener = () =>
         void ((++steps < 8 || [16, 140, 600, 1_050].includes(steps)) && checks.push(check()));
-    // All stores in the process share one event loop, so many turns may pass before a large restore starts writing.
+    // All stores in the process share one event loop, so many turns may pass before a large restore
+    // starts writing.
     await during(scenario.restore(built), async () => hasSteps || check(), size > 100 ? 200 : 5);
     scenario.steps.listener = undefined;
     await Promise.all(checks);
@@ -277,8 +290,8 @@ export function moveToNewStore(): Step {
 }
 
 /**
- * Builds a snapshot of `size` new resources. Some existing resources keep their body, some change body or format, and
- * some are omitted.
+ * Builds a snapshot of `size` new resources. Some existing resources keep their body, some change
+ * body or format, and some are omitted.
  */
 export function buildSnapshot(scenario: Scenario, random: Random, size: number): TakenSnapshot {
   const { bodies } = scenario;
@@ -300,8 +313,9 @@ export function buildSnapshot(scenario: Scenario, random: Random, size: number):
 }
 
 /**
- * Returns `size` references, nearly all of one kind. Each name occurs in every namespace, and the names sort
- * differently by bytes, by UTF-16 and by collation. Paging that continues after the last name therefore loses some.
+ * Returns `size` references, nearly all of one kind. Each name occurs in every namespace, and the
+ * names sort differently by bytes, by UTF-16 and by collation. Paging that continues after the last
+ * name therefore loses some.
  */
 export function manyRefs({ population }: Scenario, size: number): readonly ResourceRef[] {
   const { places, allowsAnyName } = population;
@@ -336,8 +350,8 @@ function inOrder(entries: readonly Entry[]): Uint8Array {
 }
 
 /**
- * Writes, during a restore, to resources that it removes and adds. Each result reveals whether the write came before
- * or after the restore.
+ * Writes, during a restore, to resources that it removes and adds. Each result reveals whether the
+ * write came before or after the restore.
  */
 export function writeDuringRestore({ pace }: { readonly pace: Pace }): Step {
   return step(async (scenario, random) => {

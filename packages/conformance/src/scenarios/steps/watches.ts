@@ -31,7 +31,10 @@ export const unknownCursor: SavedCursor = {
   text: "that the store never issued",
 };
 
-/** Opens a watch with a random scope, format, cursor and buffer limit. Ends one instead if enough are open. */
+/**
+ * Opens a watch with a random scope, format, cursor and buffer limit. Ends one instead if enough
+ * are open.
+ */
 export function openRandomWatch(): Step {
   return step(async (scenario, random) => {
     if (!scenario.canWatch) return scenario.skipStep(needs.watch);
@@ -101,8 +104,8 @@ export function resumeSavedCursors({ count = 1 }: { readonly count?: number } = 
 }
 
 /**
- * Resumes from the cursor of each event of the first watch, and of some resumed watches. A reader can disconnect
- * after any event.
+ * Resumes from the cursor of each event of the first watch, and of some resumed watches. A reader
+ * can disconnect after any event.
  */
 export function resumeFromEachEvent(): Step {
   return step(async (scenario, random) => {
@@ -158,7 +161,8 @@ export function stallReaders(): Step {
 }
 
 /**
- * Checks that only waiting events count against `bufferLimit`: not delivered events, and not changes in other scopes.
+ * Checks that only waiting events count against `bufferLimit`: not delivered events, and not
+ * changes in other scopes.
  */
 export function writeOutsideWatchScope(): Step {
   return step(async (scenario, random) => {
@@ -183,7 +187,10 @@ export function writeOutsideWatchScope(): Step {
   });
 }
 
-/** Lets a reader fall behind repeatedly, also while it reads the initial state or the state after a reset. */
+/**
+ * Lets a reader fall behind repeatedly, also while it reads the initial state or the state after a
+ * reset.
+ */
 export function fallBehindRepeatedly({
   bufferLimit,
   times = 1,
@@ -230,7 +237,10 @@ export function fallBehindRepeatedly({
   });
 }
 
-/** Resumes from increasingly old cursors, and bisects for the oldest one that the store can resume without a reset. */
+/**
+ * Resumes from increasingly old cursors, and bisects for the oldest one that the store can resume
+ * without a reset.
+ */
 export function resumeFromOldCursors({ writes = 1 }: { readonly writes?: number } = {}): Step {
   return sizedStep(writes, async (scenario, random, size) => {
     if (!scenario.canWatch || !scenario.capabilities.resume)
@@ -273,7 +283,10 @@ export function resumeFromOldCursors({ writes = 1 }: { readonly writes?: number 
   });
 }
 
-/** Opens `count` identical watches, then ends them one by one in every possible way while the others continue. */
+/**
+ * Opens `count` identical watches, then ends them one by one in every possible way while the others
+ * continue.
+ */
 export function openManyWatches({ count = 1 }: { readonly count?: number } = {}): Step {
   return sizedStep(count, async (scenario, random, size) => {
     if (!scenario.canWatch) return scenario.skipStep(needs.watch);

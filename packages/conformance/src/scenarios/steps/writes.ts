@@ -43,7 +43,9 @@ export function deleteRandom(): Step {
   });
 }
 
-/** Returns a resource to earlier bodies, also across a delete. Its first revision must stay stale. */
+/**
+ * Returns a resource to earlier bodies, also across a delete. Its first revision must stay stale.
+ */
 export function revertAndRecreate(): Step {
   return step(async (scenario, random) => {
     const ref = scenario.ref(random);
@@ -91,12 +93,15 @@ export function reapplyAll(): Step {
 }
 
 /**
- * The ways to violate a precondition: a create of an existing resource, a stale or missing revision with a new body, a
- * stale revision with the stored body, and a delete with a stale revision.
+ * The ways to violate a precondition: a create of an existing resource, a stale or missing revision
+ * with a new body, a stale revision with the stored body, and a delete with a stale revision.
  */
 type Violation = "create" | "replace" | "unchanged" | "delete";
 
-/** Tries preconditions in every format: all of them satisfied, and the given ones violated. Default: all. */
+/**
+ * Tries preconditions in every format: all of them satisfied, and the given ones violated. Default:
+ * all.
+ */
 export function tryPreconditions({
   violate = ["create", "replace", "unchanged", "delete"],
 }: { readonly violate?: readonly Violation[] } = {}): Step {
@@ -157,8 +162,8 @@ export function writeRandomly({ times = 1 }: { readonly times?: number } = {}): 
 }
 
 /**
- * Repeats each kind of invalid call, then makes a valid one. A rejected call must release its pool slot, lock and
- * transaction.
+ * Repeats each kind of invalid call, then makes a valid one. A rejected call must release its pool
+ * slot, lock and transaction.
  */
 export function makeInvalidCalls({
   times = 1,

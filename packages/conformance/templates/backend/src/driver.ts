@@ -36,8 +36,8 @@ export function createMyBackendDriver(system: MyBackendSystem): Driver {
     /**
      * Creates or replaces one entry atomically, and resolves only when it is as durable as you
      * declare. `referenceKey(ref)` is unique per reference. If your system restricts keys (length,
-     * case, slashes), use its hash, and store the reference next to the envelope: a corrupt envelope
-     * cannot tell it. If other processes write too, enforce the precondition in the second
+     * case, slashes), use its hash, and store the reference next to the envelope: a corrupt
+     * envelope cannot tell it. If other processes write too, enforce the precondition in the second
      * parameter.
      */
     put: async (entry) => {

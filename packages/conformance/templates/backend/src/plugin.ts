@@ -7,7 +7,8 @@ export const plugin: BackendPlugin = {
   version: 1,
   help: [["my-backend:NAME", "a my-backend store"]],
 
-  // Validate the address here, and open nothing. Never quote it in an error: it may hold a password.
+  // Validate the address here, and open nothing. Never quote it in an error: it may hold a
+  // password.
   parse(address) {
     // Declare query parameters in the second argument, for example { db: parameter.integer }.
     const { target } = parseAddress(address, {});

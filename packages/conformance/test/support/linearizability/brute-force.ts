@@ -1,6 +1,7 @@
 /**
- * The oracle: on a register with concrete revisions, it tries every order, every outcome of the unknown writes and every
- * revision that they could have. It shares only the operation type with the checker.
+ * The oracle: on a register with concrete revisions, it tries every order, every outcome of the
+ * unknown writes and every revision that they could have. It shares only the operation type with
+ * the checker.
  */
 
 import type { Operation } from "../../../src/checkers/linearizability/operation.ts";
@@ -10,7 +11,10 @@ interface Present {
   readonly revision: string;
 }
 
-/** Whether one resource's operations are linearizable. With `anyStart`, the resource need not start absent. */
+/**
+ * Whether one resource's operations are linearizable. With `anyStart`, the resource need not start
+ * absent.
+ */
 export function hasOrder(operations: readonly Operation[], anyStart = false): boolean {
   const mentioned = new Set<string>();
   const bodies = new Set<string>(["another body"]);
@@ -55,8 +59,8 @@ export function hasOrder(operations: readonly Operation[], anyStart = false): bo
 }
 
 /**
- * The possible states after the operation, each with the revision that it created. Empty if the operation is
- * impossible.
+ * The possible states after the operation, each with the revision that it created. Empty if the
+ * operation is impossible.
  */
 function outcomes(
   { input, result }: Operation,

@@ -1,4 +1,7 @@
-/** A backend on the schema server. Each object is validated and carries its envelope in an annotation. */
+/**
+ * A backend on the schema server. Each object is validated and carries its envelope in an
+ * annotation.
+ */
 
 import {
   BackendError,

@@ -1,4 +1,6 @@
-/** A loopback server that validates objects and has revisions, preconditions and a change stream. */
+/**
+ * A loopback server that validates objects and has revisions, preconditions and a change stream.
+ */
 
 import { once } from "node:events";
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
@@ -48,7 +50,10 @@ type Answer = readonly [status: number, body: unknown];
 
 /** The server. It creates a store on first use. */
 export class SchemaServer implements AsyncDisposable {
-  /** Idle connections stay open: after a stall of the shared event loop, the client would reuse one as it is being closed. */
+  /**
+   * Idle connections stay open: after a stall of the shared event loop, the client would reuse one
+   * as it is being closed.
+   */
   readonly #server = createServer({ keepAliveTimeout: 0 }, (request, response) => {
     this.#answer(request, response).catch((error: unknown) => response.destroy(error as Error));
   });

@@ -1,4 +1,7 @@
-/** Watches that keep order only within each resource. The most recently written resource is delivered first. */
+/**
+ * Watches that keep order only within each resource. The most recently written resource is
+ * delivered first.
+ */
 
 import {
   type Cursor,
@@ -125,7 +128,10 @@ class UnorderedReader {
   }
 }
 
-/** Resolves to undefined if the other promise settles first. Rejections are left to the promise's owner. */
+/**
+ * Resolves to undefined if the other promise settles first. Rejections are left to the promise's
+ * owner.
+ */
 async function firstOf<T>(promise: Promise<T>, other: Promise<void>): Promise<T | undefined> {
   return await Promise.race([promise, other.then(() => undefined)]).catch(() => undefined);
 }

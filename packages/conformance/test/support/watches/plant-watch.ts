@@ -45,7 +45,10 @@ function atChange(
   };
 }
 
-/** Removes a superseded modification from a single, unfinished watch, so that only the history reveals the gap. */
+/**
+ * Removes a superseded modification from a single, unfinished watch, so that only the history
+ * reveals the gap.
+ */
 const lostAlone: WatchPlant["plant"] = ({ history, watches: [whole] }) => {
   if (whole === undefined) return undefined;
   const reported = livePlaces(whole).map((place) => ({ place, event: whole.events[place] }));

@@ -1,4 +1,7 @@
-/** Generates correct watches. Some start late, some are reset, and some resume from another watch's events. */
+/**
+ * Generates correct watches. Some start late, some are reset, and some resume from another watch's
+ * events.
+ */
 
 import type { Operation } from "../../../src/checkers/linearizability/operation.ts";
 import type {

@@ -3,9 +3,15 @@
 import { createContext, Script } from "node:vm";
 import { ApiError } from "../../http/api-error.ts";
 
-/** Roughly one unit for each value that is checked and each CEL operation. Kubernetes has the same budget for CEL. */
+/**
+ * Roughly one unit for each value that is checked and each CEL operation. Kubernetes has the same
+ * budget for CEL.
+ */
 const maxCost = 10_000_000;
-/** Processor time. It catches work that the cost does not count, such as parsing a rule or compiling a pattern. */
+/**
+ * Processor time. It catches work that the cost does not count, such as parsing a rule or compiling
+ * a pattern.
+ */
 const timeLimitMs = 5_000;
 
 export class Budget {
@@ -23,8 +29,9 @@ export class Budget {
 let runner: { readonly script: Script; readonly context: { task?: unknown } } | undefined;
 
 /**
- * Runs a synchronous task and interrupts it at the time limit. `node:vm` is used only for its timeout, not for isolation.
- * That timeout is in wall time, so a task that was merely starved on a busy machine runs again with a longer one.
+ * Runs a synchronous task and interrupts it at the time limit. `node:vm` is used only for its
+ * timeout, not for isolation. That timeout is in wall time, so a task that was merely starved on a
+ * busy machine runs again with a longer one.
  *
  * @throws ApiError
  */

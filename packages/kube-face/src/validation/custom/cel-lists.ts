@@ -1,4 +1,7 @@
-/** Kubernetes' lists in CEL. Lists of type `set` or `map` are equal in any order, and `+` merges them. */
+/**
+ * Kubernetes' lists in CEL. Lists of type `set` or `map` are equal in any order, and `+` merges
+ * them.
+ */
 
 import {
   celEnv,
@@ -79,7 +82,10 @@ export const appendFunction = "@append";
 
 const itemsOfAccumulators = new WeakMap<CelList, CelValue[]>();
 
-/** Adds to the result of `map` or `filter` in place. The library nests a list for each item, which overflows the stack. */
+/**
+ * Adds to the result of `map` or `filter` in place. The library nests a list for each item, which
+ * overflows the stack.
+ */
 function append(accumulator: CelList, added: CelList): CelList {
   const items = itemsOfAccumulators.get(accumulator) ?? [...accumulator];
   items.push(...added);

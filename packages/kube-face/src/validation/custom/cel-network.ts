@@ -1,4 +1,7 @@
-/** Kubernetes' CEL functions for URLs and IP addresses. They follow Go's parsers, which differ from Node's. */
+/**
+ * Kubernetes' CEL functions for URLs and IP addresses. They follow Go's parsers, which differ from
+ * Node's.
+ */
 
 import { isIPv4, isIPv6 } from "node:net";
 import {

@@ -29,7 +29,10 @@ export interface Program {
   readonly usesOldSelf: boolean;
   /** Each chain of fields that the expression selects from `self` or `oldSelf`. */
   readonly selections: readonly (readonly string[])[];
-  /** Whether the library has every function that the expression calls. If so, Kubernetes would meet the same errors. */
+  /**
+   * Whether the library has every function that the expression calls. If so, Kubernetes would meet
+   * the same errors.
+   */
   readonly isSupported: boolean;
   readonly run: (variables: Record<string, CelInput>, budget: Budget) => CelResult;
 }
@@ -180,7 +183,10 @@ function operandsOf({ exprKind }: Expr): readonly (Expr | undefined)[] {
   return [iterRange, accuInit, loopCondition, loopStep, result];
 }
 
-/** The library has no cost limit. So each loop is charged for its range, and each linear function for its arguments. */
+/**
+ * The library has no cost limit. So each loop is charged for its range, and each linear function
+ * for its arguments.
+ */
 function addCharges(nodes: readonly Expr[]): void {
   const accumulators = new Set<string | undefined>();
   const loopSizes = new Map<Expr, number>();

@@ -1,4 +1,7 @@
-/** CEL's string functions as Go has them. The library counts UTF-16 units, and differs at the limits. */
+/**
+ * CEL's string functions as Go has them. The library counts UTF-16 units, and differs at the
+ * limits.
+ */
 
 import { type CelFunc, celList, celMethod, CelScalar, listType } from "@bufbuild/cel";
 

@@ -1,4 +1,7 @@
-/** CEL's timestamps and durations as Go has them. The library accepts more, and uses this process's time zone. */
+/**
+ * CEL's timestamps and durations as Go has them. The library accepts more, and uses this process's
+ * time zone.
+ */
 
 import {
   celEnv,

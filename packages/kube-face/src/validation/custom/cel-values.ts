@@ -27,7 +27,10 @@ export function celNamesOf(field: string): readonly string[] {
 const toTimestamp = compileProgram("timestamp(text)");
 const toDuration = compileProgram("duration(text)");
 
-/** Remembers converted objects and lists, because the rules of every enclosing level read them again. */
+/**
+ * Remembers converted objects and lists, because the rules of every enclosing level read them
+ * again.
+ */
 export class CelConverter {
   readonly #converted = new WeakMap<object, CelInput>();
 

@@ -1,4 +1,6 @@
-/** The string formats that end in a check digit. Spaces and dashes between the digits are ignored. */
+/**
+ * The string formats that end in a check digit. Spaces and dashes between the digits are ignored.
+ */
 
 function digitsOf(text: string, syntax: RegExp): readonly number[] | undefined {
   const compact = text.replaceAll(/[\s-]/g, "");

@@ -1,4 +1,6 @@
-/** Validates a custom resource against its schema: first the OpenAPI keywords, then the CEL rules. */
+/**
+ * Validates a custom resource against its schema: first the OpenAPI keywords, then the CEL rules.
+ */
 
 import type { InvalidField } from "../../http/api-error.ts";
 import { type JsonObject, pick } from "../../values/json.ts";
@@ -8,7 +10,10 @@ import { Budget, withTimeLimit } from "./budget.ts";
 import { checkKeywords } from "./keywords.ts";
 import { hasRules, type Node } from "./schema-walk.ts";
 
-/** Rules may assume that types, required fields, enums and sizes are valid, so these problems keep them from running. */
+/**
+ * Rules may assume that types, required fields, enums and sizes are valid, so these problems keep
+ * them from running.
+ */
 const blockingReasons = new Set<InvalidField["reason"]>([
   "FieldValueNotSupported",
   "FieldValueRequired",

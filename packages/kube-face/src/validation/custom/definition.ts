@@ -1,4 +1,6 @@
-/** Validates a CustomResourceDefinition: its names, its versions, and the structure of its schemas. */
+/**
+ * Validates a CustomResourceDefinition: its names, its versions, and the structure of its schemas.
+ */
 
 import type { InvalidField } from "../../http/api-error.ts";
 import { isEstablished } from "../../kinds/established.ts";

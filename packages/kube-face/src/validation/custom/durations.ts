@@ -1,9 +1,14 @@
-/** The `duration` format of schemas: Go's syntax, such as `1.5h`, or whole numbers with longer units, such as `2 days`. */
+/**
+ * The `duration` format of schemas: Go's syntax, such as `1.5h`, or whole numbers with longer
+ * units, such as `2 days`.
+ */
 
 const second = 1_000_000_000n;
 const hour = 3_600n * second;
 
-/** Each unit's names, and its length in nanoseconds. Any word that starts with the long name counts. */
+/**
+ * Each unit's names, and its length in nanoseconds. Any word that starts with the long name counts.
+ */
 const units: readonly (readonly [names: RegExp, nanoseconds: bigint])[] = [
   [/^(?:ns$|nano)/i, 1n],
   [/^(?:[uµ]s$|micro)/i, 1_000n],

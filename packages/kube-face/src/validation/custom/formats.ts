@@ -1,4 +1,6 @@
-/** The string formats of OpenAPI schemas. As in Kubernetes, an unknown format accepts every string. */
+/**
+ * The string formats of OpenAPI schemas. As in Kubernetes, an unknown format accepts every string.
+ */
 
 import { isIP, isIPv4, isIPv6 } from "node:net";
 import { isCardNumber, isIsbn10, isIsbn13 } from "./check-digits.ts";
@@ -27,7 +29,10 @@ function isCidr(text: string): boolean {
   return isIP(address) !== 0 && Number(bits) <= (isIPv4(address) ? 32 : 128);
 }
 
-/** A single label may have a dash only as its second character. That is odd, but Kubernetes has it so. */
+/**
+ * A single label may have a dash only as its second character. That is odd, but Kubernetes has it
+ * so.
+ */
 function isHostname(text: string): boolean {
   if (text.length > 255) return false;
   const labels = text.split(".");

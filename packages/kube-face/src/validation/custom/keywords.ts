@@ -38,7 +38,10 @@ export function checkKeywords(root: Node, budget: Budget): readonly InvalidField
   return problems;
 }
 
-/** A value that an update leaves unchanged is accepted, even if the schema has become stricter since it was stored. */
+/**
+ * A value that an update leaves unchanged is accepted, even if the schema has become stricter since
+ * it was stored.
+ */
 function* checkNode(node: Node, budget: Budget): Problems {
   const { value, before, schema } = node;
   budget.spend(costOf(value));

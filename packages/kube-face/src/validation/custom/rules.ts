@@ -1,4 +1,7 @@
-/** Evaluates the CEL rules in `x-kubernetes-validations`. Loading this file loads the CEL library, which takes 0.3 s. */
+/**
+ * Evaluates the CEL rules in `x-kubernetes-validations`. Loading this file loads the CEL library,
+ * which takes 0.3 s.
+ */
 
 import { type CelInput, isCelError } from "@bufbuild/cel";
 import { type InvalidField, maxProblems } from "../../http/api-error.ts";
@@ -49,7 +52,10 @@ function rulesOf(schema: JsonObject): readonly Rule[] {
   return rules;
 }
 
-/** A rule that cannot be evaluated gives a warning, because the library lacks some of Kubernetes' functions. */
+/**
+ * A rule that cannot be evaluated gives a warning, because the library lacks some of Kubernetes'
+ * functions.
+ */
 export function checkRules(root: Node, budget: Budget): Validation {
   const problems: InvalidField[] = [];
   const warnings = new Set<string>();
@@ -59,7 +65,8 @@ export function checkRules(root: Node, budget: Budget): Validation {
     const { program } = rule;
     const before = node.before ?? undefined;
     const isTransition = program?.usesOldSelf === true;
-    // Only transition rules apply to an unchanged value, so a stored object that breaks a newer rule can still be edited.
+    // Only transition rules apply to an unchanged value, so a stored object that breaks a newer
+    // rule can still be edited.
     if (!isTransition && isUnchanged) return;
     if (isTransition && before === undefined && rule.declaration["optionalOldSelf"] !== true)
       return;
@@ -75,7 +82,8 @@ export function checkRules(root: Node, budget: Budget): Validation {
       problems.push(problemOf(rule, node, rule.messageProgram?.run(variables, budget)));
       return;
     }
-    // Kubernetes refuses an object on which a rule fails, for example by reading an absent field or dividing by zero.
+    // Kubernetes refuses an object on which a rule fails, for example by reading an absent field or
+    // dividing by zero.
     if (isCelError(result) && program?.isSupported === true) {
       const detail = `${result.message} evaluating rule: ${textAt(rule.declaration, "message") ?? rule.source}`;
       problems.push(invalidValue(node.path || "<nil>", node.schema["type"] ?? "", detail));
@@ -147,7 +155,9 @@ export function checkRuleDeclarations(schema: JsonObject, path: string): Validat
 /** These fields are implicit on a whole resource. */
 const resourceFields = new Set(["apiVersion", "kind", "metadata"]);
 
-/** Follows a chain of selected fields, and returns the first one that the schema does not declare. */
+/**
+ * Follows a chain of selected fields, and returns the first one that the schema does not declare.
+ */
 function undeclaredIn(schema: Json | undefined, names: readonly string[]): string | undefined {
   const [name, ...rest] = names;
   const isClosed =

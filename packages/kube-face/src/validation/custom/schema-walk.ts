@@ -8,7 +8,9 @@ import { at } from "../../values/read.ts";
 /** A value inside a custom resource. */
 export interface Node {
   readonly value: Json;
-  /** The same value before the update; undefined if there is none, or if it cannot be identified. */
+  /**
+   * The same value before the update; undefined if there is none, or if it cannot be identified.
+   */
   readonly before: Json | undefined;
   readonly schema: JsonObject;
   readonly path: string;
@@ -17,7 +19,8 @@ export interface Node {
 /**
  * The fields or items that have a schema.
  *
- * @param mapKeys How paths show the key of a map. Kubernetes uses dots for schema errors and brackets for rules.
+ * @param mapKeys How paths show the key of a map. Kubernetes uses dots for schema errors and
+ *   brackets for rules.
  */
 export function* childrenOf(node: Node, mapKeys: "dots" | "brackets"): Generator<Node> {
   const { value, before, schema, path } = node;
@@ -42,7 +45,10 @@ export function* childrenOf(node: Node, mapKeys: "dots" | "brackets"): Generator
   }
 }
 
-/** Yields a schema and every schema nested in it, with the path that Kubernetes uses in errors about definitions. */
+/**
+ * Yields a schema and every schema nested in it, with the path that Kubernetes uses in errors about
+ * definitions.
+ */
 export function* schemasIn(
   schema: Json | undefined,
   path: string,

@@ -1,4 +1,7 @@
-/** Checks that a schema of a CustomResourceDefinition is structural, and uses its keywords as Kubernetes allows. */
+/**
+ * Checks that a schema of a CustomResourceDefinition is structural, and uses its keywords as
+ * Kubernetes allows.
+ */
 
 import { pruneBySchema, withCustomDefaults } from "../../schema/custom-schema.ts";
 import { isObject, type JsonObject, plainText } from "../../values/json.ts";
@@ -8,7 +11,10 @@ import type { Budget } from "./budget.ts";
 import { checkKeywords } from "./keywords.ts";
 import { compilePattern } from "./patterns.ts";
 
-/** Every list item is identified by all of its list's keys, so their number multiplies the cost of each write. */
+/**
+ * Every list item is identified by all of its list's keys, so their number multiplies the cost of
+ * each write.
+ */
 const maxListKeys = 32;
 
 const types = ["array", "boolean", "integer", "number", "object", "string"];

@@ -76,7 +76,10 @@ export class BlockReader {
     return items;
   }
 
-  /** @param firstKey The first key, if the caller has already read it. The cursor is then at its colon. */
+  /**
+   * @param firstKey The first key, if the caller has already read it. The cursor is then at its
+   *   colon.
+   */
   #readMapping(column: number, firstStart: number, firstKey?: Node): Node {
     const cursor = this.#cursor;
     const nodes = this.#nodes;

@@ -1,8 +1,8 @@
 /**
  * Reads YAML documents as Kubernetes does (sigs.k8s.io/yaml: YAML 1.1 with some exceptions).
  *
- * `DocumentReader` calls `BlockReader`, which calls `FlowReader`. All three share one `NodeBuilder`,
- * which owns the cursor and turns what they read into values.
+ * `DocumentReader` calls `BlockReader`, which calls `FlowReader`. All three share one
+ * `NodeBuilder`, which owns the cursor and turns what they read into values.
  */
 
 import type { ManifestValue } from "../manifest-value.ts";

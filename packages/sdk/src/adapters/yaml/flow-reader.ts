@@ -8,7 +8,9 @@ import { MappingBuilder } from "./mapping-builder.ts";
 import type { NodeBuilder } from "./node-builder.ts";
 import { ExplicitString, type Node } from "./scalars.ts";
 
-/** Receives one member of a flow collection: a node, and the value after its colon if it has one. */
+/**
+ * Receives one member of a flow collection: a node, and the value after its colon if it has one.
+ */
 type AddMember = (node: Node, value: ManifestValue | undefined, start: number) => void;
 
 /** A lookup table: 1 for characters that cannot, or cannot always, start a plain scalar. */
@@ -24,7 +26,9 @@ export class FlowReader {
     this.#nodes = nodes;
   }
 
-  /** Reads a scalar, an alias or a flow collection. The caller has already read any anchor or tag. */
+  /**
+   * Reads a scalar, an alias or a flow collection. The caller has already read any anchor or tag.
+   */
   readContent(indent: number): Node {
     const cursor = this.#cursor;
     switch (cursor.character) {

@@ -4,7 +4,8 @@ import type { ManifestValue } from "../manifest-value.ts";
 
 /**
  * The typed value of each non-string key, per mapping. Kubernetes treats `1`, `1.0` and `"1"` as
- * different keys, and picks one at random when it converts to JSON, so such collisions are rejected.
+ * different keys, and picks one at random when it converts to JSON, so such collisions are
+ * rejected.
  */
 const rawKeys = new WeakMap<object, Map<string, unknown>>();
 

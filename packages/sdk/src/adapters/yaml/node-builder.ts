@@ -20,7 +20,9 @@ export interface Properties {
 /** YAML allows at most 1,024 code points between the start of an implicit key and its colon. */
 const tooLongKey = /^.{1025}/su;
 
-/** Applies the typing rules of Kubernetes. Subclasses override `value`, `put` or `withProperties`. */
+/**
+ * Applies the typing rules of Kubernetes. Subclasses override `value`, `put` or `withProperties`.
+ */
 export class NodeBuilder {
   readonly cursor: Cursor;
   readonly anchors: Anchors;

@@ -6,7 +6,10 @@ import { NodeBuilder } from "./node-builder.ts";
 import { readSingleDocument } from "./read-yaml.ts";
 import { type Node, plainValue } from "./scalars.ts";
 
-/** Like `readYaml`, but an unquoted boolean or number, such as `on` or `0100`, is the string that was typed. */
+/**
+ * Like `readYaml`, but an unquoted boolean or number, such as `on` or `0100`, is the string that
+ * was typed.
+ */
 export function readYamlAsTyped(body: Uint8Array): ManifestValue {
   return readSingleDocument(new TypedTextBuilder(bodyText(body)));
 }

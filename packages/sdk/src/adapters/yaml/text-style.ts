@@ -29,7 +29,8 @@ export function literalText(text: string, indent: number): string | undefined {
  * Control characters other than tab and line feed, YAML 1.1's extra line breaks, the byte order
  * mark and non-characters.
  */
-// Bidirectional controls are included, so that a caller can escape them inside the quotes before printing.
+// Bidirectional controls are included, so that a caller can escape them inside the quotes before
+// printing.
 const unprintable = /[^\P{Cc}\t\n]|[\u2028-\u202e\u2066-\u2069\ufeff\ufffe\uffff]/u;
 
 /** Whether the last non-empty line is only white space, which chomping would remove. */

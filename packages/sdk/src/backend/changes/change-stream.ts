@@ -170,7 +170,9 @@ export class ChangeStream {
     return boundedCall(call, { name, clock: this.#clock, timeoutMs, until: this.#ending.signal });
   }
 
-  /** Stops the stream, rejects all waiters, and gives the driver time to release its connections. */
+  /**
+   * Stops the stream, rejects all waiters, and gives the driver time to release its connections.
+   */
   async close(timeoutMs: number): Promise<void> {
     this.#end(
       new BackendError("closed", "the backend was closed before the change was seen", {
@@ -284,8 +286,8 @@ export class ChangeStream {
         gap.isOtherHistory === true ||
         abandoned?.isOtherHistory === true ||
         load.position < this.#received;
-      // Without `sync`, the fence comes from a second load. Some drivers restart their stream with a
-      // gap on every load, so after one such attempt the load is published as it is.
+      // Without `sync`, the fence comes from a second load. Some drivers restart their stream with
+      // a gap on every load, so after one such attempt the load is published as it is.
       if (abandoned !== undefined && this.#driver.sync === undefined) load.setFence(load.position);
       this.#staged = load;
       this.#publishIfReady();

@@ -61,7 +61,9 @@ export async function readHead(driver: Driver, signal: AbortSignal): Promise<Pos
   return checkPosition(position, "load");
 }
 
-/** Whether an error means that the system is unreachable, so that an immediate retry would fail too. */
+/**
+ * Whether an error means that the system is unreachable, so that an immediate retry would fail too.
+ */
 export function isUnreachable(error: unknown): error is BackendError {
   return BackendError.is(error) && error.retryable;
 }

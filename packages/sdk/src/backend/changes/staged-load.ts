@@ -12,8 +12,8 @@ import { checkPosition } from "./event-order.ts";
  * can therefore be a mixture of states that never existed together, and replaying the stream over
  * them briefly brings back older versions.
  *
- * The fence is a position taken after the load has finished. Once the stream has been replayed up to
- * it, every resource that changed during the load has been overwritten, and the state is exact.
+ * The fence is a position taken after the load has finished. Once the stream has been replayed up
+ * to it, every resource that changed during the load has been overwritten, and the state is exact.
  * Readers see nothing of the load until then.
  */
 export class StagedLoad {

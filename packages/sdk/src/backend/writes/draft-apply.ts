@@ -7,7 +7,10 @@ import { copyBytes } from "../cache/bytes.ts";
 import type { Domain } from "../domain.ts";
 import { type Draft, draftFromEnvelope } from "../cache/entry.ts";
 
-/** Validates a body against the backend's capabilities, and copies it into a draft unless it is shared. */
+/**
+ * Validates a body against the backend's capabilities, and copies it into a draft unless it is
+ * shared.
+ */
 export function draftApply(
   format: ResourceFormat,
   body: Uint8Array,

@@ -29,7 +29,10 @@ export class IndeterminateWrites {
     return this.#failedLookUps;
   }
 
-  /** Queues a look-up without awaiting it. The caller gets its error at once, and the next write waits. */
+  /**
+   * Queues a look-up without awaiting it. The caller gets its error at once, and the next write
+   * waits.
+   */
   add(ref: ResourceRef): void {
     const { state, lifecycle, queue } = this.#parts;
     state.markIndeterminate(ref);

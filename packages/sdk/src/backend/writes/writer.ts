@@ -138,7 +138,10 @@ export class Writer {
     });
   }
 
-  /** Runs `Driver.check` in the resource's queue, so that it never overlaps a write of the same resource. */
+  /**
+   * Runs `Driver.check` in the resource's queue, so that it never overlaps a write of the same
+   * resource.
+   */
   validate(draft: Draft, { signal }: ReadOptions): Promise<ValidationResult> {
     const ticket = new WriteTicket();
     const check = async (): Promise<ValidationResult> => {
@@ -173,7 +176,10 @@ export class Writer {
     });
   }
 
-  /** Checks now whether a pending delete of the resource has finished. It does not wait for the answer. */
+  /**
+   * Checks now whether a pending delete of the resource has finished. It does not wait for the
+   * answer.
+   */
   pollDelete(ref: ResourceRef): void {
     this.#deletes.pollNow(ref);
   }
@@ -369,8 +375,8 @@ export class Writer {
   }
 
   /**
-   * Runs `Driver.check` and returns its warnings. Its errors always get outcome `none`, because nothing has been written
-   * yet.
+   * Runs `Driver.check` and returns its warnings. Its errors always get outcome `none`, because
+   * nothing has been written yet.
    */
   async #check(entry: Entry, restored?: readonly Entry[]): Promise<readonly string[]> {
     const warnings: string[] = [];

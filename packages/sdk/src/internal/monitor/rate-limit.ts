@@ -17,7 +17,9 @@ export class RateLimit {
     this.#perMinute = perMinute;
   }
 
-  /** Returns how many events were refused since the last one, or undefined if this one is refused. */
+  /**
+   * Returns how many events were refused since the last one, or undefined if this one is refused.
+   */
   take(): number | undefined {
     const now = this.#clock.now();
     if (now - this.#windowStart >= windowMs) {

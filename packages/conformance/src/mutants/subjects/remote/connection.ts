@@ -84,7 +84,10 @@ async function answer(api: Api, { id, name, args }: Request): Promise<Reply> {
   return { id, result: await Reflect.apply(api[name], api, args) };
 }
 
-/** Requests and replies each take one turn, so the connection can break before or after the server acts. */
+/**
+ * Requests and replies each take one turn, so the connection can break before or after the server
+ * acts.
+ */
 export function connectInProcess(server: Server): Connection {
   const pending = new Pending();
   const api = server.session(pending.closed.signal);

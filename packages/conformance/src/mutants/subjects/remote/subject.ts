@@ -24,7 +24,9 @@ export interface RemoteOptions {
   readonly isExclusive?: boolean;
   /** Whether the subject names an `endpoint`, in place of a `disconnect` hook. Default: false. */
   readonly hasEndpoint?: boolean;
-  /** Whether the driver of a shared store has `sync`, without which reads can lag. Default: true. */
+  /**
+   * Whether the driver of a shared store has `sync`, without which reads can lag. Default: true.
+   */
   readonly hasSync?: boolean;
   /** The SDK's option of that name, which a store that is opened by its address has. */
   readonly defaultNamespace?: string;
