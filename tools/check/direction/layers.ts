@@ -135,8 +135,8 @@ export const layers: readonly Layer[] = [
   {
     name: "testbed tests",
     files: /^packages\/testbed\//,
-    uses: ["testbed"],
-    packages: [TESTBED],
+    uses: ["testbed", "testbed/faults"],
+    packages: [SDK, CONFORMANCE, TESTBED],
     node: true,
   },
   {

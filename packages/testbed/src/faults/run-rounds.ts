@@ -46,6 +46,7 @@ export async function runRounds<System>(
   const end = performance.now() + 60_000 * minutes;
   let afterFirst = 0;
   try {
+    await Promise.all(observers.map((observer) => observer.replayed()));
     while (rounds.length < faults.length || performance.now() < end) {
       const fault = faults[rounds.length % faults.length] as Fault<System>;
       const round = await runRound(fault, { ...stage, observers }, seed + rounds.length);

@@ -36,6 +36,7 @@ export class WatchObserver {
   #since: Cursor | undefined;
   #watch: Watch | undefined;
   #isClosed = false;
+  readonly #firstBookmark = Promise.withResolvers<void>();
   readonly #ended: Promise<void>;
 
   constructor(plan: ObserverPlan) {
@@ -63,7 +64,15 @@ export class WatchObserver {
     return { name: this.#plan.name, events: this.#events, knew: this.#knew, final };
   }
 
-  /** Starts recording a new round, none of whose resources exist yet. */
+  /** Resolves when the first replay is over, or the observer has ended. */
+  replayed(): Promise<void> {
+    return Promise.race([this.#firstBookmark.promise, this.#ended]);
+  }
+
+  /**
+   * Starts recording a new round, none of whose resources exist yet. Its events count as live
+   * changes, so wait for {@link replayed} first.
+   */
   begin({ concerns, recorder }: Pick<ObserverPlan, "concerns" | "recorder">): void {
     this.#plan = { ...this.#plan, concerns, recorder };
     this.#events = [];
@@ -96,6 +105,7 @@ export class WatchObserver {
     if (this.#isClosed) await this.#watch.close();
     for await (const event of this.#watch) {
       this.#since = event.type === "reset" ? undefined : event.cursor;
+      if (event.type === "bookmark") this.#firstBookmark.resolve();
       const observed = this.#plan.recorder.observe(backend, event);
       if ("resource" in observed && !this.#plan.concerns(observed.resource)) continue;
       this.#events.push(observed);
