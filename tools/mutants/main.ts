@@ -3,9 +3,10 @@
  * from. Exits with 1 if a mutant survives a requirement that it names, fails one that it does not
  * name, or fails too many; if no mutant fails some requirement; or if a correct subject fails.
  *
- * --filter TEXT only mutants with this text, or /pattern/, in their id, title or requirements
- * --named run each mutant only against the requirements that it names, and no correct subjects
- * (much faster) --workers N the number of processes (default: one more than the number of cores)
+ * --filter TEXT   only mutants with this text, or /pattern/, in their id, title or requirements
+ * --named         run each mutant only against the requirements that it names, and no correct
+ *                 subjects (much faster)
+ * --workers N     the number of processes (default: one more than the number of cores)
  */
 
 import { availableParallelism } from "node:os";

@@ -56,9 +56,9 @@ export interface KubeBackendOptions {
    */
   readonly createNamespaces?: boolean;
   /**
-   * `linearizable` (default): each read queries the server and shows every write that any client
-   * has completed. `read-your-writes`: reads come from memory and show at least this handle's own
-   * writes.
+   * - `linearizable` (default): each read queries the server and shows every write that any client
+   *   has completed.
+   * - `read-your-writes`: reads come from memory and show at least this handle's own writes.
    */
   readonly reads?: "linearizable" | "read-your-writes";
   /** How long each request waits for the server, in milliseconds. Default 10,000. */

@@ -8,8 +8,9 @@ import { isTreePath } from "../internal-directories.ts";
 /*
  * Segment: title, an 8-byte mark, CRC-32 of both, then records.
  * Record:  frame, body.
- * Frame: the mark, CRC-32 of the rest of the record, offset at which the record's append began,
- * body length. Body: header length, header as JSON, file content.
+ * Frame:   the mark, CRC-32 of the rest of the record, offset at which the record's append began,
+ *          body length.
+ * Body:    header length, header as JSON, file content.
  * Numbers are 32-bit big-endian.
  *
  * An append starts only after the previous one is durable. An unreadable record is therefore a torn
