@@ -257,7 +257,7 @@ describe.skipIf(started === undefined)("on a real cluster", { timeout: 600_000 }
     const names = await engenho(
       "get",
       "deployments,services",
-      "-A",
+      "--namespace=exported",
       "-o",
       "name",
       "--store",
