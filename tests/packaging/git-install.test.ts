@@ -190,7 +190,7 @@ describe.skipIf(!redisServer || !realKubectl)("with the Redis example installed"
     const output = await shell(
       `npx conformance ${url}/shop ${commandPart.map((word) => `'${word}'`).join(" ")}`,
     );
-    // The example's own test runs every requirement.
+    // The example's own test runs more requirements.
     expect(output).toContain(`${partVerdict}: redis://`);
     expect(await keys()).toEqual(before);
     await shell(`npx engenho diff ${url}/shop ./copy`);

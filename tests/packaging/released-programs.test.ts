@@ -1,10 +1,10 @@
 /** Programs written for a release work with the current tarballs. */
 
-import { existsSync, globSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { etcd, serverForTests } from "@engenho/testbed";
+import { etcd, serverForTests, suiteShare } from "@engenho/testbed";
 import { afterAll, beforeAll, expect, inject, test } from "vitest";
 import { runCommand } from "../run-command.ts";
 import { firstRelease, makeReleasedProject, releaseDirectory } from "./released-project.ts";
@@ -81,25 +81,17 @@ test("the backends are conformant", { timeout }, async () => {
   const program = "node_modules/@engenho/conformance/dist/cli/bin.js";
   const examples = ["custom-backend", "plain-backend"];
   const subjects = examples.map((name) => `examples/${name}/conformance.ts`);
-  // Every profile in full, except durability, where one requirement for each subject hook is
-  // enough.
-  const whole = "/^(CORE|WATCH|SNAP|CONC|EXT)-|^DUR-0(02|03|12)/";
-  // The current examples run the whole suite in their own tests. While they equal the released
-  // ones, a sample is enough here.
-  const some = "/^(CORE|WATCH|SNAP|CONC|EXT)-00[1-4]|^DUR-0(02|12)/";
-  const filter = process.env["SOAK"] !== "true" && examples.every(isUnchanged) ? some : whole;
-  await expectToRun("node", [
-    program,
-    ...subjects,
-    "--timeout=120",
-    "--lives=1",
-    "--filter",
-    filter,
-  ]);
+  // Of the durability profile, one requirement for each subject hook is enough.
+  const forHooks = "DUR-0(02|03|12)";
+  const selection = [...suiteShare(forHooks), "--skip", `/^(?!${forHooks})DUR-/`];
+  await expectToRun("node", [program, ...subjects, "--timeout=120", "--lives=1", ...selection]);
 });
 
 test.for([
-  ["plugin", ["sqlite:./shop.db", "--backend", "sqlite=./third/programs/plugin.ts"]],
+  [
+    "plugin",
+    ["sqlite:./shop.db", "--backend", "sqlite=./third/programs/plugin.ts", ...suiteShare()],
+  ],
   ["subject", ["./third/programs/sqlite-subject.ts", "--filter", "/^(DUR|EXT)-/"]],
   ["driver program", ["--exec", "python3 third/programs/driver.py", "--filter", "/-00[1-4]/"]],
 ] as const)("the third release's %s is conformant", { timeout }, async ([, args]) => {
@@ -123,14 +115,6 @@ test.skipIf(server === undefined)(
     expect(output).toBe(shown);
   },
 );
-
-/** Whether every source file of the released example is unchanged in the current one. */
-function isUnchanged(example: string): boolean {
-  return globSync(`examples/${example}/*.ts`, { cwd: firstRelease }).every((path) => {
-    const today = join(repository, path);
-    return existsSync(today) && readFileSync(today).equals(readFileSync(join(firstRelease, path)));
-  });
-}
 
 /** Returns the command's output. */
 async function expectToRun(file: string, args: readonly string[]): Promise<string> {

@@ -22,6 +22,11 @@ const engenhoBin = "node_modules/@engenho/cli/dist/bin.js";
 const timeout = 1_800_000;
 const isSoak = process.env["SOAK"] === "true";
 
+/** A process takes many seconds to start under Wine, so only the soak runs the whole suite. */
+function part(killTests: string): readonly string[] {
+  return isSoak ? [] : ["--filter", `/CORE-(00[1-5]|04[0-2]|061|10[02])|${killTests}/`];
+}
+
 function engenho(...args: readonly string[]): Promise<CommandResult> {
   return wine.node([engenhoBin, ...args], project).result;
 }
@@ -49,6 +54,7 @@ test("the tutorial's SQLite backend is conformant, with its kill tests", { timeo
   const args = [
     String.raw`.\sqlite-subject.ts`,
     ...quickMode,
+    ...part("DUR-00[12]"),
     "--workers=2",
     "--report",
     "reports",
@@ -78,12 +84,11 @@ test("files, sealed files and a directory store work", async () => {
 
 test("a directory is conformant", async () => {
   mkdirSync(join(project, "suite"));
-  const part = isSoak ? [] : ["--filter", "/CORE-(00[1-5]|04[0-2]|061|10[02])|DUR-001/"];
   const { code, output } = await conformance(
     String.raw`.\suite`,
     ...quickMode,
     "--workers=1",
-    ...part,
+    ...part("DUR-001"),
   );
   expect(code, output).toBe(0);
 });

@@ -2,6 +2,7 @@
 
 import { mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { suiteShare } from "@engenho/testbed";
 import { expect, test } from "vitest";
 import { mountFilesystem } from "../../packages/backend-fs/test/mounted-filesystem.ts";
 import { realKubectl, serve } from "../packaging/serve.ts";
@@ -16,7 +17,8 @@ const timeout = 1_800_000;
 test("a directory passes the suite", { timeout }, async ({ skip }) => {
   const disk = await mountFilesystem("ntfs", skip);
   const program = join(repository, "packages/conformance/src/cli/bin.ts");
-  const args = [program, "./", ...quickMode, "--workers=2"];
+  const ofNames = ["CORE-03[0-9]", "CORE-10[16]", "CORE-119"];
+  const args = [program, "./", ...quickMode, ...suiteShare(...ofNames), "--workers=2"];
   // CI=true would make the suite run at full size.
   const environment = { ...process.env, CI: undefined };
   const { code, output } = await runCommand(process.execPath, args, disk, environment, timeout);

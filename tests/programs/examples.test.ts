@@ -1,13 +1,21 @@
-/** The example programs conform. CI uses the suite's quick mode, and the soak its default size. */
+/**
+ * The example programs conform. CI uses the suite's quick mode, and the soak its default size.
+ * Python takes long to start for each store, so in CI only the Go program runs every requirement.
+ */
 
 import { delimiter } from "node:path";
+import { suiteShare } from "@engenho/testbed";
 import { expect, test } from "vitest";
 import { runCommand } from "../run-command.ts";
 import { conformance, python, sharedExample, temporaryDirectory } from "./support.ts";
 
 const size = process.env["SOAK"] === "true" ? [] : ["--scenario-seconds", "1"];
 
-async function expectConformant(directory: string, command: string): Promise<void> {
+async function expectConformant(
+  directory: string,
+  command: string,
+  selection: readonly string[] = [],
+): Promise<void> {
   const { code, output } = await conformance(
     directory,
     "--exec",
@@ -17,9 +25,10 @@ async function expectConformant(directory: string, command: string): Promise<voi
     "--timeout",
     "120",
     ...size,
+    ...selection,
   );
   expect(code, output).toBe(0);
-  expect(output).toMatch(/^Conformant: driver program /m);
+  expect(output).toMatch(/^Conformant( in what was selected)?: driver program /m);
 }
 
 test("the program of init --language python", async () => {
@@ -27,7 +36,7 @@ test("the program of init --language python", async () => {
   expect(await conformance(directory, "init", "my store", "--language", "python")).toMatchObject({
     code: 0,
   });
-  await expectConformant(directory, `${python} -S "my store/driver.py"`);
+  await expectConformant(directory, `${python} -S "my store/driver.py"`, suiteShare());
 });
 
 test("the program of init --language go", async () => {
@@ -49,4 +58,4 @@ test("the program of init --language go", async () => {
 });
 
 test("the shared program", () =>
-  expectConformant(temporaryDirectory(), `${python} -S ${sharedExample}`));
+  expectConformant(temporaryDirectory(), `${python} -S ${sharedExample}`, suiteShare()));

@@ -5,7 +5,7 @@ import { cp, mkdtemp, readFile, rm, symlink, writeFile } from "node:fs/promises"
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type Report, requirements, runSuite } from "@engenho/conformance";
-import { serverForTests, startValkey, valkey } from "@engenho/testbed";
+import { serverForTests, startValkey, suiteShare, valkey } from "@engenho/testbed";
 import { afterAll, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 
 const server = await serverForTests(valkey);
@@ -44,11 +44,18 @@ async function conformance(source: string, ...options: string[]) {
 // The command has its own timeout for a store that makes no progress.
 describe.skipIf(running === undefined)("on a real server", { timeout: 0 }, () => {
   test("the plugin passes at the default size, including broken connections", async () => {
-    const { status, passed, others } = await conformance(join(example, "src"));
+    const onBrokenConnections = [
+      "CORE-026",
+      "CONC-014",
+      "DUR-024",
+      "EXT-015",
+      "EXT-018",
+      "EXT-019",
+    ];
+    const share = suiteShare(...onBrokenConnections);
+    const { status, passed, others } = await conformance(join(example, "src"), ...share);
     expect(others.map(({ id, message }) => `${id} ${message}`)).toEqual([]);
-    expect(passed).toEqual(
-      expect.arrayContaining(["CORE-026", "CONC-014", "DUR-024", "EXT-015", "EXT-018", "EXT-019"]),
-    );
+    expect(passed).toEqual(expect.arrayContaining(onBrokenConnections));
     expect(status).toBe(0);
   });
 

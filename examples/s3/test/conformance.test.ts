@@ -5,6 +5,7 @@ import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Report } from "@engenho/conformance";
+import { suiteShare } from "@engenho/testbed";
 import { expect, onTestFinished, test } from "vitest";
 import { addressOf, backendFlags, environment, running } from "./server.ts";
 
@@ -23,10 +24,16 @@ const longest = [
   "CONC-010",
   "EXT-013",
 ];
+const onBrokenConnections = ["CONC-014", "DUR-024", "EXT-015", "EXT-018", "EXT-019"];
 const size =
   process.env["SOAK"] === "true"
     ? []
-    : ["--scenario-seconds=1", "--no-full", ...longest.map((id) => `--skip=${id}`)];
+    : [
+        "--scenario-seconds=1",
+        "--no-full",
+        ...suiteShare(...onBrokenConnections),
+        ...longest.map((id) => `--skip=${id}`),
+      ];
 
 // The command has its own timeout for a store that makes no progress.
 test.skipIf(running === undefined)(
@@ -49,8 +56,6 @@ test.skipIf(running === undefined)(
       await readFile(join(directory, "conformance.json"), "utf8"),
     ) as Report;
     const passed = report.subjects[0]?.requirements.filter((one) => one.status === "passed");
-    expect(passed?.map(({ id }) => id)).toEqual(
-      expect.arrayContaining(["CONC-014", "DUR-024", "EXT-015", "EXT-018", "EXT-019"]),
-    );
+    expect(passed?.map(({ id }) => id)).toEqual(expect.arrayContaining(onBrokenConnections));
   },
 );

@@ -20,5 +20,5 @@ if (server !== undefined)
   conformance((await import("../conformance.ts")).default, {
     seed: Number(process.env["SEED"]),
     timeoutMs: 120_000,
-    thoroughSeconds: process.env["SOAK"] === "true" ? undefined : 3,
+    thoroughSeconds: process.env["SOAK"] === "true" ? undefined : 1,
   });

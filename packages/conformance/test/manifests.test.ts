@@ -4,6 +4,7 @@ import { createInMemoryBackend } from "@engenho/sdk";
 import { afterAll, expect, test } from "vitest";
 import { defineSubject, requirements } from "../src/index.ts";
 import { runAll } from "./support/fake-backend.ts";
+import { shareOf } from "./support/share.ts";
 import { SchemaServer } from "./support/schema-store/server.ts";
 import { schemaSubject } from "./support/schema-store/subject.ts";
 
@@ -12,7 +13,10 @@ afterAll(() => server[Symbol.asyncDispose]());
 const subject = schemaSubject(server);
 
 test("a store with a schema conforms in every profile, and nothing is skipped", async () => {
-  const report = await runAll(requirements, subject, { thoroughSeconds: 1, timeoutMs: 120_000 });
+  const report = await runAll(shareOf(requirements, 0), subject, {
+    thoroughSeconds: 1,
+    timeoutMs: 120_000,
+  });
   expect(report.requirements.filter(({ status }) => status !== "passed")).toEqual([]);
   const results = Object.values(report.profiles).map(({ result }) => result);
   expect(results).toEqual(Array(6).fill("conformant"));

@@ -32,3 +32,4 @@ export { type Minio, startMinio } from "./minio/start-minio.ts";
 export { valkey } from "./servers/valkey.ts";
 export { startValkey, type Valkey } from "./valkey/start-valkey.ts";
 export { type GoSuite, goSuiteForTests, pythonClientForTests } from "./servers/client-suites.ts";
+export { suiteShare } from "./suite-share.ts";
