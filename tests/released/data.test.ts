@@ -55,10 +55,7 @@ function makeDirectory(parent: string = tmpdir()): string {
   return directory;
 }
 
-/**
- * Expects each resource with its revision and bytes, whole and in the format that it was applied
- * in, and no others.
- */
+/** Expects each resource with its revision and bytes, whole and in the format that it was applied in, and no others. */
 async function expectToHold(backend: StoreBackend, holds: readonly Held[]): Promise<void> {
   const found: Held[] = [];
   for (const { ref, revision: expected, envelope } of holds) {
@@ -72,10 +69,7 @@ async function expectToHold(backend: StoreBackend, holds: readonly Held[]): Prom
   expect(backend.resourceCount()).toBe(holds.length);
 }
 
-/**
- * Expects a store to take writes like a new one: what it holds restored, one resource replaced and
- * one deleted.
- */
+/** Expects a store to take writes like a new one: what it holds restored, one resource replaced and one deleted. */
 async function expectToGoOn(backend: StoreBackend, holds: readonly Held[]): Promise<void> {
   await backend.restore(await backend.snapshot());
   const [first, second, ...others] = holds;

@@ -9,10 +9,7 @@ export interface EtcdKey {
   readonly revision: number;
 }
 
-/**
- * Every write counts the cluster's revision up by one, from 1 on: writes elsewhere fill what lies
- * between.
- */
+/** Every write counts the cluster's revision up by one, from 1 on: writes elsewhere fill what lies between. */
 export async function putKeys(endpoint: string, keys: readonly EtcdKey[]): Promise<void> {
   const last = Math.max(...keys.map(({ revision }) => revision));
   for (let revision = 2; revision <= last; revision++) {

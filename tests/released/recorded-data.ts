@@ -1,6 +1,4 @@
-/**
- * Lays out the files that a release recorded, and compares a store with what the release showed.
- */
+/** Lays out the files that a release recorded, and compares a store with what the release showed. */
 
 import * as fs from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,6 +1,4 @@
-/**
- * The current code opens what the second release stored, in every system, and finds it unchanged.
- */
+/** The current code opens what the second release stored, in every system, and finds it unchanged. */
 
 import * as fs from "node:fs";
 import { tmpdir } from "node:os";
@@ -170,8 +168,7 @@ test.skipIf(noSystemd !== undefined)(
     await expectSnapshot(podStore, Buffer.from(pods, "base64"));
     expect(await invocations()).toBe(before);
 
-    // The Pod keeps its units through a new label and new files, and gets today's units with a new
-    // spec.
+    // The Pod keeps its units through a new label and new files, and gets today's units with a new spec.
     const web = { kind: "Pod", namespace: "default", name: "web" };
     const pod = JSON.parse(Buffer.from((await podStore.get(web, "json")).body).toString());
     const apply = (manifest: object) =>

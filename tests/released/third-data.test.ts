@@ -1,6 +1,4 @@
-/**
- * The current code opens what the third release stored through `serve`, and shows the same objects.
- */
+/** The current code opens what the third release stored through `serve`, and shows the same objects. */
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
