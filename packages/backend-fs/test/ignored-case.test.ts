@@ -1,6 +1,14 @@
 /** Stores on a real NTFS that ignores case, and refuses the names that Windows refuses. */
 
-import { cpSync, existsSync, renameSync, truncateSync } from "node:fs";
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  renameSync,
+  rmdirSync,
+  statSync,
+  truncateSync,
+} from "node:fs";
 import { join } from "node:path";
 import type { ResourceRef, StoreBackend } from "@engenho/sdk";
 import { expect, test } from "vitest";
@@ -35,6 +43,17 @@ async function reopened(store: StoreBackend, root: string, options = {}): Promis
   expect(await stateOf(next)).toBe(state);
   return next;
 }
+
+test("the test disk does not soon reuse the inode of a removed directory", async ({ skip }) => {
+  const path = join(await mountFilesystem("ntfs", skip), "directory");
+  const inodes = new Set<number>();
+  for (let count = 0; count < 1_000; count++) {
+    mkdirSync(path);
+    inodes.add(statSync(path).ino);
+    rmdirSync(path);
+  }
+  expect(inodes.size).toBe(1_000);
+});
 
 test.for([{}, { journal: true }, { externalWrites: true }])(
   "references that differ only in case are different resources, with %j",

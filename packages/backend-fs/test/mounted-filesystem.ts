@@ -18,9 +18,16 @@ const recipes = {
   /** Case-insensitive, without hard or symbolic links. */
   exfat: `truncate -s 8M $work/image; mkfs.exfat $work/image >/dev/null
     device=$(losetup --find --show $work/image); mount.exfat-fuse $device $mount >/dev/null 2>&1`,
-  /** Ignores case, lists every name in lower case, and refuses the names that Windows refuses. */
+  /**
+   * Ignores case, lists every name in lower case, and refuses the names that Windows refuses.
+   *
+   * The driver cycles through the free inode numbers, and a new disk has only a few. If a `mkdir`
+   * gets the number of a directory whose `rmdir` has not yet returned, it fails with ESTALE.
+   * Creating and removing many files first makes the cycle long.
+   */
   ntfs: `truncate -s 1G $work/image; mkntfs --quiet --fast --force $work/image >/dev/null 2>&1
-    lowntfs-3g -o ignore_case,windows_names,big_writes $work/image $mount`,
+    lowntfs-3g -o ignore_case,windows_names,big_writes $work/image $mount
+    mkdir $mount/filler; (cd $mount/filler; seq 20000 | xargs touch); rm -r $mount/filler`,
   /**
    * This one and the next can simulate a power loss, which discards everything that was not synced.
    */
