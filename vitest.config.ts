@@ -94,7 +94,7 @@ const projects: readonly TestProjectInlineConfiguration[] = [
   project("packages/backend-systemd", onSystemd),
   onCurrentSystemd("packages/backend-systemd", {
     ...onSystemd,
-    include: [isSoak ? "test/*.test.ts" : "test/{pods,pod-runtime}.test.ts"],
+    include: [isSoak ? "test/*.test.ts" : "test/{pods,pod-runtime,slow-start}.test.ts"],
     // Only the host's release has docker.
     exclude: ["test/docker.test.ts"],
   }),

@@ -94,6 +94,8 @@ inspect_image() {
 
 start_container() {
   local error
+  # bash runs this only after the current command, so the runtime is never cut off halfway.
+  trap stop_starting_container TERM
   read -r found_image _ image_user <"$state/$name.image"
   begin_run || return 1
   options+=(--name="$container" --pull=never --no-healthcheck --stop-timeout="$grace_seconds")
@@ -117,6 +119,7 @@ start_container() {
     return 0
   fi
   report_ready
+  trap - TERM
   # docker logs under its own unit. This copy lets "journalctl --unit" show the output too.
   docker logs --follow "$container" &
   exit "$(docker wait "$container")"

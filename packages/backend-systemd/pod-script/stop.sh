@@ -7,6 +7,19 @@ stop_within() { "$runtime" stop -t "$1" "$container" >/dev/null; }
 stop_container() {
   # systemd also calls this after the container has exited.
   [[ -n ${MAINPID-} ]] || return 0
+  stop_gracefully
+}
+
+# systemd skips ExecStop= for a unit that has not reported ready, although its container may be running. It sends
+# SIGTERM to the start command instead, and kills the container when that command exits.
+stop_starting_container() {
+  local status
+  status=$("$runtime" inspect --type=container --format '{{.State.Status}}' "$container" 2>/dev/null)
+  [[ $status != running ]] || stop_gracefully
+  exit 0
+}
+
+stop_gracefully() {
   # A container that exits with 0 because the host shuts down has not done its work.
   [[ -e $state/finished || -e $state/$name.interrupted ]] || write_durable_state "$name.interrupted" ""
   [[ ! -e $state/grace ]] || grace_seconds=$(<"$state/grace")

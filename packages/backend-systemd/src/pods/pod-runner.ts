@@ -150,7 +150,9 @@ export class PodRunner {
   async killStopping(podName: string): Promise<void> {
     const { manager } = this.#parts;
     for (const name of this.#unitsOf(podName)) {
-      const isStopping = (await manager.property<string>(name, "SubState")) === "stop";
+      const state = await manager.property<string>(name, "SubState");
+      // A unit that was still starting waits in the second state.
+      const isStopping = state === "stop" || state === "stop-sigterm";
       if (isStopping && name !== sandboxUnitName(podName)) await manager.kill(name);
     }
   }
