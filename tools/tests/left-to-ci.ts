@@ -62,6 +62,7 @@ const longest: Readonly<Record<string, readonly string[]>> = {
     "test/pod-probes.test.ts",
     "test/pod-runtime.test.ts",
     "test/pods.test.ts",
+    "test/slow-start.test.ts",
     "test/steps.test.ts",
   ],
   "packages/cli": [

@@ -94,7 +94,7 @@ inspect_image() {
 
 start_container() {
   local error
-  # bash runs this only after the current command, so the runtime is never cut off halfway.
+  # bash runs the trap only after the current command, so SIGTERM does not interrupt the runtime.
   trap stop_starting_container TERM
   read -r found_image _ image_user <"$state/$name.image"
   begin_run || return 1

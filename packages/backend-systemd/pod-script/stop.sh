@@ -11,19 +11,38 @@ stop_container() {
 }
 
 # systemd skips ExecStop= for a unit that has not reported ready, although its container may be running. It sends
-# SIGTERM to the start command instead, and kills the container when that command exits.
+# SIGTERM to the start command instead. When that exits, ExecStopPost= removes the container by force.
 stop_starting_container() {
-  local status
-  status=$("$runtime" inspect --type=container --format '{{.State.Status}}' "$container" 2>/dev/null)
-  [[ $status != running ]] || stop_gracefully
+  stop_gracefully
   exit 0
 }
 
 stop_gracefully() {
+  local watcher
+  # The unit's main process outlives the container, and a container that has ended was not interrupted.
+  case $("$runtime" inspect --type=container --format '{{.State.Status}}' "$container" 2>/dev/null) in
+    exited | stopped) return 0 ;;
+  esac
   # A container that exits with 0 because the host shuts down has not done its work.
   [[ -e $state/finished || -e $state/$name.interrupted ]] || write_durable_state "$name.interrupted" ""
   [[ ! -e $state/grace ]] || grace_seconds=$(<"$state/grace")
+  enforce_shorter_grace &
+  watcher=$!
   stop_within "$grace_seconds"
+  kill "$watcher" 2>/dev/null || true
+}
+
+# A delete can shorten the grace period of a stop that has already begun.
+enforce_shorter_grace() {
+  local seconds deadline=""
+  until [[ -n $deadline ]] && ((SECONDS > deadline)); do
+    nap 0.5
+    [[ -e $state/grace ]] || continue
+    seconds=$(<"$state/grace")
+    ((seconds < grace_seconds)) || continue
+    if [[ -z $deadline ]] || ((SECONDS + seconds < deadline)); then deadline=$((SECONDS + seconds)); fi
+  done
+  "$runtime" kill "$container" >/dev/null
 }
 
 # Records how the container ended, and removes it. Returns 1 to trigger Restart=on-failure where systemd has seen no

@@ -226,16 +226,20 @@ describe.skipIf(problem !== undefined).concurrent("a Pod", () => {
     expect(Buffer.concat(chunks).toString()).toBe(`${long}end`);
   });
 
+  const stubborn = shell("trap 'echo term' TERM; echo up; while true; do sleep 0.1; done");
+  const untilLogged = (name: string, text: string) =>
+    eventually(async () => expect(await host.logs(name)).toBe(text));
+
   test("is terminating during its grace period, which a second delete can end", async () => {
     await host.apply("stubborn", {
       terminationGracePeriodSeconds: 600,
-      containers: [shell("trap 'echo term' TERM; echo up; while true; do sleep 0.1; done")],
+      containers: [stubborn],
     });
-    await eventually(async () => expect(await host.logs("stubborn")).toBe("up\n"));
+    await untilLogged("stubborn", "up\n");
     await expect(host.store.delete(refOf("stubborn"), { wait: false })).rejects.toMatchObject({
       outcome: "pending",
     });
-    await eventually(async () => expect(await host.logs("stubborn")).toBe("up\nterm\n"));
+    await untilLogged("stubborn", "up\nterm\n");
     expect((await host.store.live?.(refOf("stubborn")))?.object).toMatchObject({
       metadata: { deletionGracePeriodSeconds: 600 },
       status: { phase: "Running" },
@@ -244,6 +248,34 @@ describe.skipIf(problem !== undefined).concurrent("a Pod", () => {
     expect(
       await host.sh("podman ps -a; systemctl list-units --all; ls /etc/systemd/system"),
     ).not.toContain("stubborn");
+  });
+
+  test("can be deleted sooner while a new image waits for the old container to stop", async () => {
+    await host.sh(`podman tag ${image} localhost/busybox:3`);
+    const spec = { terminationGracePeriodSeconds: 600, containers: [stubborn] };
+    await host.apply("outgoing", spec);
+    await untilLogged("outgoing", "up\n");
+    await host.apply("outgoing", {
+      ...spec,
+      containers: [{ ...stubborn, image: "localhost/busybox:3" }],
+    });
+    await untilLogged("outgoing", "up\nterm\n");
+    await host.store.delete(refOf("outgoing"), { gracePeriodSeconds: 1 });
+    expect(await unitsOf("outgoing")).toBe("");
+  });
+
+  test("stops sooner when its grace period is shortened while a finalizer keeps it", async () => {
+    const spec = { terminationGracePeriodSeconds: 600, containers: [stubborn] };
+    const marked = { finalizers: ["a/b"], deletionTimestamp: "2026-01-01T00:00:00Z" };
+    await host.apply("hurried", spec);
+    await untilLogged("hurried", "up\n");
+    await host.apply("hurried", spec, { ...marked, deletionGracePeriodSeconds: 600 });
+    await untilLogged("hurried", "up\nterm\n");
+    await host.apply("hurried", spec, { ...marked, deletionGracePeriodSeconds: 1 });
+    await untilPhase("hurried", "Failed");
+    expect(await host.container("hurried")).toMatchObject({
+      state: { terminated: { exitCode: 137 } },
+    });
   });
 
   const obedient = shell("trap 'exit 0' TERM; echo up; while true; do sleep 0.1; done");

@@ -142,8 +142,8 @@ export class PodDirectory {
   }
 
   /**
-   * Overrides the grace period of the next stop. Does nothing for a Pod that has never been
-   * started.
+   * Overrides the grace period of the next stop, or shortens that of a stop in progress. Does
+   * nothing for a Pod that has never been started.
    */
   async setGracePeriod(seconds: number): Promise<void> {
     if (this.#has("")) await replaceFile(this.#pathOf("grace"), Buffer.from(`${seconds}\n`));

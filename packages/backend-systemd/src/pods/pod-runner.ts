@@ -151,7 +151,7 @@ export class PodRunner {
     const { manager } = this.#parts;
     for (const name of this.#unitsOf(podName)) {
       const state = await manager.property<string>(name, "SubState");
-      // A unit that was still starting waits in the second state.
+      // A unit that was stopped while it was starting waits in stop-sigterm.
       const isStopping = state === "stop" || state === "stop-sigterm";
       if (isStopping && name !== sandboxUnitName(podName)) await manager.kill(name);
     }
@@ -191,13 +191,13 @@ export class PodRunner {
    */
   async #terminate(pod: Pod, directory: PodDirectory): Promise<void> {
     const grace = pod.metadata.get("deletionGracePeriodSeconds");
-    if (!directory.wasTerminated()) {
-      if (grace instanceof DecimalNumber && /^\d{1,9}$/.test(grace.text)) {
-        await directory.setGracePeriod(Number(grace.text));
-        await this.allowGracePeriod(pod, Number(grace.text));
-      }
-      await directory.markTerminated();
+    const isFirst = !directory.wasTerminated();
+    if (grace instanceof DecimalNumber && /^\d{1,9}$/.test(grace.text)) {
+      // A later delete can only shorten the period, so the units' time limit is set once.
+      await directory.setGracePeriod(Number(grace.text));
+      if (isFirst) await this.allowGracePeriod(pod, Number(grace.text));
     }
+    if (isFirst) await directory.markTerminated();
     // With an aborted signal, this only queues the job.
     if (this.#parts.autoReload)
       await this.#parts.manager.stop(sandboxUnitName(pod.name), AbortSignal.abort());

@@ -137,7 +137,8 @@ export class PodSupervisor implements Supervisor {
         tracked.deletion = { deadlineMs, graceSeconds };
     }
     const removal = this.#removeUnits(name, tracked, gracePeriodSeconds);
-    // A stop that has begun keeps its grace period, so a shorter one is enforced from here.
+    // The Pod's script enforces a shorter period too, but not while it waits for the runtime, or if
+    // an earlier release wrote it.
     if (wasStopping && gracePeriodSeconds !== undefined) {
       const graceMs = Math.min(gracePeriodSeconds * 1_000, maxTimerMs);
       if (!(await endsWithin(removal, graceMs))) await this.#runner.killStopping(name);
