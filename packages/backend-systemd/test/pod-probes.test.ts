@@ -82,7 +82,7 @@ describe.skipIf(problem !== undefined).concurrent("a probe", () => {
       { name: "X-Token", value: "a 'b' $c" },
       { name: "Host", value: "shop.example" },
     ];
-    const readinessProbe = { httpGet: { port: 80, httpHeaders }, ...often };
+    const readinessProbe = { httpGet: { port: 80, httpHeaders }, ...patient };
     await host.apply("headers", {
       containers: [shell("sleep 999 | nc -l -p 80; sleep 999", { readinessProbe })],
     });
