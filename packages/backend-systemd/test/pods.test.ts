@@ -1,6 +1,6 @@
 /** Pods that systemd runs through podman, without an orchestrator. */
 
-import { rmSync } from "node:fs";
+import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { ResourceRef, StoreBackend } from "@engenho/sdk";
 import { startSystemd, type SystemdMachine } from "@engenho/testbed";
@@ -112,18 +112,31 @@ spec:
     const first = await openStore(directory);
     for (const manifest of [pages, login]) await first.apply("json", encode(manifest));
     await first.apply("yaml", encode(web));
+    // Until then, the units create files in the directory that is removed below.
+    await expect.poll(() => first.live?.(pod("web"))).toMatchObject({ ready: true });
     await first.close();
     rmSync(join(machine.root, "var/lib/engenho/pods"), { recursive: true });
     // A power loss can remove a unit file that was just written.
     rmSync(join(machine.root, "etc/systemd/system/shop_web_worker.service"));
     await machine.reboot();
-    // The test machine does not boot into multi-user.target by itself.
-    await machine.run("systemctl", "start", "--no-block", "multi-user.target");
-    const second = await openStore(directory);
-    await expect.poll(() => second.live?.(pod("web"))).toMatchObject({ ready: true });
-    expect(await inside("timeout 10 busybox wget -qO- http://127.0.0.1:8080/")).toContain(
-      "welcome",
+    // The boot's start fails without the script. This keeps it from ending until the store is open.
+    const dropIns = join(machine.root, "run/systemd/system/shop_web.service.d");
+    mkdirSync(dropIns, { recursive: true });
+    writeFileSync(
+      join(dropIns, "hold.conf"),
+      "[Service]\nTimeoutStopSec=120\nExecStopPost=\n" +
+        "ExecStopPost=sh -c 'until test -e /run/opened; do sleep 0.1; done'\n",
     );
+    // The test machine does not boot into multi-user.target by itself.
+    await inside("systemctl daemon-reload; systemctl start --no-block multi-user.target");
+    await expect.poll(() => inside("systemctl show -P SubState shop_web")).toBe("stop-post\n");
+    const second = await openStore(directory);
+    await inside("touch /run/opened");
+    await expect.poll(() => second.live?.(pod("web"))).toMatchObject({ ready: true });
+    // Without a readiness probe, the server may not listen yet.
+    await expect
+      .poll(() => inside("timeout 10 busybox wget -qO- http://127.0.0.1:8080/"))
+      .toContain("welcome");
     await second.delete(pod("web"));
   });
 });

@@ -97,7 +97,7 @@ export class PodRunner {
       // These units do not record that a container has done its work, so a start would run it
       // again.
       if (occasion === "repair" && pod.spec.restartPolicy === "Always")
-        refusal = await this.#start(renderUnits(pod)[0], false);
+        refusal = await this.#start(renderUnits(pod)[0]);
     } else {
       await writeData(directory.path, podFiles.run);
       refusal = await this.#installUnits(
@@ -222,14 +222,20 @@ export class PodRunner {
     this.checkOwnership(pod);
     for (const unit of toWrite) await files.write(unit, pod.revision);
     if (directory.sandbox().isFinished || !(overwrites || this.#isEnabled(pod))) return undefined;
-    return await this.#start(main, toWrite.length > 0);
+    return await this.#start(main, {
+      hasNewFiles: toWrite.length > 0,
+      wasIncomplete: directory.installedSpec() === undefined,
+    });
   }
 
   /**
    * Enables the sandbox's unit and starts it, which also starts any of its containers that have
    * stopped.
    */
-  async #start(main: Unit, hasNewFiles: boolean): Promise<string | undefined> {
+  async #start(
+    main: Unit,
+    { hasNewFiles = false, wasIncomplete = false } = {},
+  ): Promise<string | undefined> {
     const { files, host, manager, autoReload } = this.#parts;
     if (files.missingLinks(main).length > 0) {
       files.enable(main);
@@ -242,7 +248,11 @@ export class PodRunner {
     // A unit that is not loaded is read when it starts.
     const isStale = await manager.property<boolean>(main.name, "NeedDaemonReload");
     if (isStale === true || (isStale === false && hasNewFiles)) await manager.reload();
-    return await manager.start(main.name, "Start");
+    // After a power loss, the boot may be failing to start the Pod because its script was missing.
+    // A start would be merged into that job, and fail with it.
+    const state = wasIncomplete ? await manager.property<string>(main.name, "SubState") : undefined;
+    const mayBeFailing = state !== undefined && /^(condition|stop|final)/.test(state);
+    return await manager.start(main.name, mayBeFailing ? "Restart" : "Start");
   }
 
   /**
