@@ -13,7 +13,7 @@ stop_container() {
 # systemd skips ExecStop= for a unit that has not reported ready, although its container may be running. It sends
 # SIGTERM to the start command instead. When that exits, ExecStopPost= removes the container by force.
 stop_starting_container() {
-  stop_gracefully
+  if is_running "$name"; then stop_gracefully; fi
   exit 0
 }
 

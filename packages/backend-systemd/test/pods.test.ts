@@ -112,14 +112,13 @@ spec:
     const first = await openStore(directory);
     for (const manifest of [pages, login]) await first.apply("json", encode(manifest));
     await first.apply("yaml", encode(web));
-    // Until then, the units create files in the directory that is removed below.
-    await expect.poll(() => first.live?.(pod("web"))).toMatchObject({ ready: true });
     await first.close();
-    rmSync(join(machine.root, "var/lib/engenho/pods"), { recursive: true });
     // A power loss can remove a unit file that was just written.
     rmSync(join(machine.root, "etc/systemd/system/shop_web_worker.service"));
     await machine.reboot();
-    // The boot's start fails without the script. This keeps it from ending until the store is open.
+    // Before the reboot, the Pod's units would still be writing to this directory.
+    rmSync(join(machine.root, "var/lib/engenho/pods"), { recursive: true });
+    // The boot's start fails without the script. The drop-in holds it until the store is open.
     const dropIns = join(machine.root, "run/systemd/system/shop_web.service.d");
     mkdirSync(dropIns, { recursive: true });
     writeFileSync(

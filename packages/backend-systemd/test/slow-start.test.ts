@@ -56,7 +56,7 @@ describe.skipIf(problem !== undefined).each(runtimes)("with a slow %s", (runtime
       .poll(() => sh(`${runtime} inspect -f '{{.State.Status}}' default_quick_main`))
       .toMatch(/exited|stopped/);
     await untilState("quick", "activating");
-    // As a shutdown does.
+    // Stop the sandbox, as a shutdown does.
     await sh("systemctl stop --no-block default_quick");
     await untilState("quick", "deactivating");
 

@@ -193,7 +193,7 @@ export class PodRunner {
     const grace = pod.metadata.get("deletionGracePeriodSeconds");
     const isFirst = !directory.wasTerminated();
     if (grace instanceof DecimalNumber && /^\d{1,9}$/.test(grace.text)) {
-      // A later delete can only shorten the period, so the units' time limit is set once.
+      // A stop in progress can only be shortened, so the units' time limit is set once.
       await directory.setGracePeriod(Number(grace.text));
       if (isFirst) await this.allowGracePeriod(pod, Number(grace.text));
     }

@@ -42,6 +42,12 @@ interface TrackedPod {
 
 const maxTimerMs = 2 ** 31 - 1;
 
+/**
+ * How long after a grace period the store kills a unit. Doing so at the same time as the Pod's
+ * script could kill the command that records the container's end.
+ */
+const scriptAllowanceMs = 5_000;
+
 export class PodSupervisor implements Supervisor {
   readonly #parts: SupervisorParts;
   readonly #context: PodContext;
@@ -137,10 +143,10 @@ export class PodSupervisor implements Supervisor {
         tracked.deletion = { deadlineMs, graceSeconds };
     }
     const removal = this.#removeUnits(name, tracked, gracePeriodSeconds);
-    // The Pod's script enforces a shorter period too, but not while it waits for the runtime, or if
-    // an earlier release wrote it.
+    // The Pod's script enforces a shorter period, unless the runtime is still starting the
+    // container or an earlier release wrote the script.
     if (wasStopping && gracePeriodSeconds !== undefined) {
-      const graceMs = Math.min(gracePeriodSeconds * 1_000, maxTimerMs);
+      const graceMs = Math.min(gracePeriodSeconds * 1_000 + scriptAllowanceMs, maxTimerMs);
       if (!(await endsWithin(removal, graceMs))) await this.#runner.killStopping(name);
     }
     await removal;
