@@ -57,7 +57,7 @@ test("every subcommand and option is there", { timeout }, async () => {
   }
 });
 
-test.for(["second", "third"])(
+test.for(["second", "third", "fourth"])(
   "the %s release's flags are offered",
   { timeout },
   async (release) => {
@@ -97,6 +97,12 @@ test.for([
 ] as const)("the third release's %s is conformant", { timeout }, async ([, args]) => {
   const program = "node_modules/@engenho/conformance/dist/cli/bin.js";
   await expectToRun("node", [program, ...args, ...quickMode]);
+});
+
+test("the fourth release's withPolling driver is conformant", { timeout }, async () => {
+  const program = "node_modules/@engenho/conformance/dist/cli/bin.js";
+  const subject = ["sqlite:./polled.db", "--backend", "sqlite=./fourth/programs/plugin.ts"];
+  await expectToRun("node", [program, ...subject, ...suiteShare(), ...quickMode]);
 });
 
 test("the programs' own tests pass", { timeout }, async () => {

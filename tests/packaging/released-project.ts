@@ -32,7 +32,13 @@ export async function makeReleasedProject(
   }
   for (const folder of ["examples", "exports"])
     cpSync(join(firstRelease, folder), join(directory, folder), { recursive: true });
-  for (const folder of ["second/exports", "third/exports", "third/programs"])
+  for (const folder of [
+    "second/exports",
+    "third/exports",
+    "third/programs",
+    "fourth/exports",
+    "fourth/programs",
+  ])
     cpSync(releaseDirectory(folder), join(directory, folder), { recursive: true });
 }
 

@@ -1,0 +1,11 @@
+/** The error of a failed scenario. */
+import { AssertionError } from "node:assert";
+/** A failure together with the trace of steps that led to it. */
+export declare class ScenarioError extends AssertionError {
+    /** One line per step. The last step is the one that failed. */
+    readonly story: readonly string[];
+    /** The argument of `--scenario` that repeats exactly these steps. */
+    readonly life: string;
+    constructor(message: string, story: readonly string[], life: string);
+}
+//# sourceMappingURL=scenario-error.d.ts.map

@@ -1,0 +1,27 @@
+/** Decides in which order requirements run, so that a run ends or fails early. */
+import type { Requirement } from "../requirements/requirement.ts";
+import type { LifeSettings } from "./check-settings.ts";
+/** A unit of work: a whole requirement, or one of its scenarios. */
+export interface Task {
+    readonly requirement: Requirement;
+    readonly scenario?: number;
+}
+/** They mostly sleep, so they start at once and take no other task's place. */
+export declare const sleepingIds: readonly string[];
+/** Short checks for the mistakes that new backends make most often. */
+export declare const basicIds: readonly string[];
+/** Not stress requirements, but many times slower than the median. */
+export declare const slowIds: readonly string[];
+/** How to order a run. */
+export interface Order {
+    /** Whether to make a task of each scenario. */
+    readonly split: boolean;
+    /** Whether the run stops at its first failure. Short requirements then come first. */
+    readonly bail: boolean;
+}
+/**
+ * Orders the work. Basic checks come first, so that a broken backend fails early. Long ones follow,
+ * because a long task that starts last keeps the run waiting on one process.
+ */
+export declare function schedule(requirements: readonly Requirement[], settings: LifeSettings, { split, bail }: Order): Task[];
+//# sourceMappingURL=schedule.d.ts.map
