@@ -1,6 +1,7 @@
 /** Derives the capabilities of a mix from those of its parts. */
 
 import type { Capabilities, ResourceFormat, StoreBackend } from "@engenho/sdk";
+import { linkToParts } from "@engenho/sdk/internal";
 import { kindsOf } from "./kinds.ts";
 import type { Routing } from "./routing.ts";
 import { common, weakest } from "./weakest.ts";
@@ -61,7 +62,7 @@ export function capabilitiesOf(
     ...(commandNamespace !== undefined && { defaultNamespace: commandNamespace }),
   };
   if (capabilities.formats.length === 0) throw new TypeError("the parts have no format in common");
-  return Object.freeze(capabilities);
+  return Object.freeze(linkToParts(capabilities, (ref) => routing.partOf(ref)));
 }
 
 /** Parts are restored one after another, so only a mix of a single part can be atomic. */

@@ -4,7 +4,7 @@
  */
 
 import type { ApiResource } from "@engenho/sdk";
-import { isEtcdRecordKind } from "@engenho/sdk/internal";
+import { isEtcdRecordKind, mixRecordKind } from "@engenho/sdk/internal";
 import { isObject, type JsonObject } from "../values/json.ts";
 import { at, listAt, objectAt, textAt } from "../values/read.ts";
 import { isEstablished, nameConflictOf } from "./established.ts";
@@ -26,8 +26,9 @@ export function declaredKinds(definition: JsonObject): readonly Kind[] {
   const plural = textAt(definition, "spec", "names", "plural");
   const kind = textAt(definition, "spec", "names", "kind");
   if (group === undefined || plural === undefined || kind === undefined) return [];
-  // A definition must not expose the etcd face's records, or take them along when it is deleted.
-  if (isEtcdRecordKind(`${kind}.${group}`)) return [];
+  // A definition must not expose engenho's own records, or take them along when it is deleted.
+  const stored = `${kind}.${group}`;
+  if (isEtcdRecordKind(stored) || stored === mixRecordKind) return [];
   const spec = objectAt(definition, "spec");
   const hasConflict = nameConflictOf(definition) !== undefined;
   const accepted = hasConflict ? at(definition, "status", "acceptedNames") : spec["names"];

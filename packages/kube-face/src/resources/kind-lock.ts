@@ -6,6 +6,7 @@
 import { randomInt, randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { BackendError, type ResourceRef, type Revision, type StoreBackend } from "@engenho/sdk";
+import { capabilitiesFor } from "@engenho/sdk/internal";
 import { builtInKind } from "../kinds/built-in-kinds.ts";
 import type { Kind } from "../kinds/kind.ts";
 import type { ObjectStore } from "./object-store.ts";
@@ -37,9 +38,9 @@ export function withKindLock<Result>(
   task: (expiry: AbortSignal | undefined) => Promise<Result>,
 ): Promise<Result> {
   return store.queue.run(`lock ${kind.plural}`, async () => {
-    if (!needsLease(store)) return task(undefined);
     const { backend } = store;
     const ref = { kind: leaseKind.kind, namespace: leaseNamespace, name: `engenho-${kind.plural}` };
+    if (!needsLease(store, ref)) return task(undefined);
     const { revision, expiry } = await acquire(backend, ref);
     try {
       return await task(expiry);
@@ -50,9 +51,10 @@ export function withKindLock<Result>(
   });
 }
 
-function needsLease(store: ObjectStore): boolean {
+/** A mix with a local part is `exclusive`, but another host can still use its shared parts. */
+function needsLease(store: ObjectStore, lease: ResourceRef): boolean {
   return (
-    store.backend.capabilities.sharing === "shared" &&
+    capabilitiesFor(store.backend, lease).sharing === "shared" &&
     store.supports(leaseKind) &&
     store.simulates(leaseKind, leaseNamespace) &&
     (["create", "replace", "delete"] as const).every((write) =>

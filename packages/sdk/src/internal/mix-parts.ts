@@ -1,0 +1,26 @@
+/** What the faces and the suite need to know about a store that may be a mix. */
+
+import type { Capabilities, ResourceRef, StoreBackend } from "../contract/index.ts";
+
+/** The kind in which a part remembers its mix. It is not a Kubernetes object. */
+export const mixRecordKind = "MixRecord.engenho.dev";
+
+type Store = Pick<StoreBackend, "capabilities">;
+type PartOf = (ref: ResourceRef) => Store;
+
+/** Registered, so that it also works between two copies of the SDK. */
+const partOfKey = Symbol.for("engenho.mix.partOf");
+
+/**
+ * Lets {@link capabilitiesFor} find a resource's part. The link is on the capabilities because
+ * wrappers pass those on, and is not enumerable so that they remain plain data.
+ */
+export function linkToParts(capabilities: Capabilities, partOf: PartOf): Capabilities {
+  return Object.defineProperty({ ...capabilities }, partOfKey, { value: partOf });
+}
+
+/** The capabilities of the part that stores a resource, or the store's own if it is not a mix. */
+export function capabilitiesFor({ capabilities }: Store, ref: ResourceRef): Capabilities {
+  const partOf: PartOf | undefined = Reflect.get(capabilities, partOfKey);
+  return partOf === undefined ? capabilities : capabilitiesFor(partOf(ref), ref);
+}
