@@ -2,6 +2,9 @@
 
 const secretName = /pass|pwd|secret|token|key|auth|cred|sig/i;
 
+/** What an access token has and a user name lacks: a long run of characters, or a UUID. */
+const tokenLike = /[a-z\d]{20}|[a-f\d-]{32}/i;
+
 /** Text with a secret cut out of it. */
 interface Split {
   readonly before: string;
@@ -29,18 +32,28 @@ export function redactAddress(address: string): string {
  * often quote a URL.
  */
 export function redactMessage(message: string, address: string): string {
-  let redacted = message.replaceAll(address, () => redactAddress(address));
-  for (const secret of secretsOf(address)) {
+  const shown = redactAddress(address);
+  // The password "postgres" must not be masked where it is the address's scheme.
+  const parts =
+    shown === address ? [message] : message.replaceAll(address, () => shown).split(shown);
+  return parts.map((part) => withoutSecrets(part, address)).join(shown);
+}
+
+function withoutSecrets(text: string, address: string): string {
+  const credentials = splitUserInfo(address)?.secret ?? "";
+  let redacted = text;
+  for (const secret of secretsOf(address, credentials)) {
     // A password such as "redis" would otherwise garble ordinary words.
     const escaped = secret.replaceAll(/[$()*+.?[\\\]^{|}]/g, String.raw`\$&`);
     redacted = redacted.replaceAll(new RegExp(`(?<![a-z\\d])${escaped}(?![a-z\\d])`, "g"), "***");
   }
-  return redacted;
+  // Some systems take a password in place of the user name, so it stays masked inside a URL.
+  return redacted.replaceAll(`//${credentials}@`, "//***@");
 }
 
-function secretsOf(address: string): readonly string[] {
-  const credentials = splitUserInfo(address)?.secret ?? "";
-  const password = credentials.slice(credentials.indexOf(":") + 1);
+function secretsOf(address: string, credentials: string): readonly string[] {
+  const hasSecret = credentials.includes(":") || tokenLike.test(credentials);
+  const password = hasSecret ? credentials.slice(credentials.indexOf(":") + 1) : "";
   const values = address.split("&").map((part, index) => splitParameter(part, index)?.secret ?? "");
   const secrets = [password, ...values].filter((secret) => secret !== "");
   return secrets.flatMap((secret) => [secret, decodedOrSame(secret)]);

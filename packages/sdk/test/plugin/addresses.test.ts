@@ -68,3 +68,18 @@ test("a message loses the password, also in its decoded form", () => {
     'cannot reach redis://***@host with "***"',
   );
 });
+
+test("a user name is masked only inside a URL, unless it looks like a token", () => {
+  const message = 'engenho get: no schema "engenho" at pg://engenho@host:5432';
+  expect(redactMessage(message, "pg://engenho@host/shop")).toBe(
+    'engenho get: no schema "engenho" at pg://***@host:5432',
+  );
+  const token = "a1B2".repeat(6);
+  expect(redactMessage(`bad token ${token}`, `nats://${token}@host`)).toBe("bad token ***");
+});
+
+test.each(["postgres", "postgres:postgres"])("%s@ leaves the rest of its address", (user) => {
+  const address = `postgres://${user}@host/postgres/shop`;
+  const shown = "postgres://***@host/postgres/shop";
+  expect(redactMessage(`${address} ${shown}`, address)).toBe(`${shown} ${shown}`);
+});
