@@ -5,6 +5,7 @@ import type { StoreBackend } from "@engenho/sdk";
 import { rejection } from "./assertions.ts";
 import { formatDuration } from "../runner/timing/deadline.ts";
 import { hitLimit, resultTimeoutMs } from "../runner/timing/result-timeout.ts";
+import { unblockedNow } from "../runner/timing/blocked-time.ts";
 
 /**
  * Runs an assertion once if reads are linearizable. Otherwise repeats it until it passes or the
@@ -16,14 +17,14 @@ export async function eventually(
   limitMs: number = resultTimeoutMs(),
 ): Promise<void> {
   const isLive = capabilities.reads === "linearizable";
-  const end = performance.now() + limitMs;
+  const end = unblockedNow() + limitMs;
   for (let attempts = 0; ; attempts++) {
     const failure = await rejection(assertion());
     if (failure === undefined) return;
     if (isLive || !(failure.value instanceof AssertionError)) throw failure.value;
     // Require a minimum number of attempts, because another check may block the event loop for the
     // whole limit.
-    if (performance.now() >= end && attempts >= 50)
+    if (unblockedNow() >= end && attempts >= 50)
       hitLimit(`${failure.value.message}, still after ${formatDuration(limitMs)}`, limitMs);
     await new Promise((resolve) => setTimeout(resolve, 10));
   }

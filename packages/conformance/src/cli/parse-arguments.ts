@@ -8,6 +8,7 @@ import type { ProgramSource } from "../runner/subject/subject-source.ts";
 import { integer, milliseconds, profileNamed, readOptions } from "./read-options.ts";
 import { subcommandHelp } from "./subcommands.ts";
 import { UsageError } from "./usage-error.ts";
+import { defaultMaxHandles, leastMaxHandles } from "../runner/admission.ts";
 
 /** The parsed command line. Undefined means that the option was not given. */
 export interface Arguments {
@@ -23,6 +24,8 @@ export interface Arguments {
   readonly failed: boolean;
   readonly bail: boolean;
   readonly workers: number | undefined;
+  readonly concurrency: number | undefined;
+  readonly maxHandles: number | undefined;
   readonly seed: number | undefined;
   readonly full: boolean | undefined;
   readonly timeoutMs: number | undefined;
@@ -64,6 +67,9 @@ Running:
   --bail                stop at the first failure
   --workers N|auto      run checks in N processes, each of which imports the subject
                         (default: 1 for modules, otherwise auto)
+  --concurrency N       run up to N checks at once, over all workers (default: 8)
+  --max-handles N       the most open handles and running hooks at once, over all workers
+                        (default: ${defaultMaxHandles}; a check needs 2 or more)
   --backend SCHEME=MOD  load the plugin for an address's scheme from MOD (also ENGENHO_BACKENDS)
   --timeout S           seconds that a check may go without progress (default: 30; 60 at full size)
 
@@ -93,6 +99,8 @@ const options = {
   failed: { type: "boolean" },
   bail: { type: "boolean" },
   workers: { type: "string" },
+  concurrency: { type: "string" },
+  "max-handles": { type: "string" },
   backend: { type: "string", multiple: true },
   exec: { type: "string" },
   address: { type: "string" },
@@ -156,6 +164,8 @@ export function parseArguments(args: readonly string[]): Arguments {
     failed: values.failed ?? false,
     bail: values.bail ?? false,
     workers: values.workers === undefined ? undefined : workerCount(values.workers),
+    concurrency: countOf("--concurrency", values.concurrency, 1),
+    maxHandles: countOf("--max-handles", values["max-handles"], leastMaxHandles),
     seed: values.seed === undefined ? undefined : integer("--seed", values.seed),
     full: values["no-full"] ? false : values.full,
     timeoutMs: values.timeout === undefined ? undefined : milliseconds("--timeout", values.timeout),
@@ -167,6 +177,13 @@ export function parseArguments(args: readonly string[]): Arguments {
     verbose: values.verbose ?? false,
     print,
   };
+}
+
+function countOf(option: string, text: string | undefined, least: number): number | undefined {
+  if (text === undefined) return undefined;
+  const count = integer(option, text);
+  if (count < least) throw new UsageError(`${option} ${text} must be at least ${least}`);
+  return count;
 }
 
 /** Parses a number of processes, or `auto` for one per processor. */

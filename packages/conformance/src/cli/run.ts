@@ -65,9 +65,12 @@ export async function run(parsed: Arguments, terminal: Terminal): Promise<ExitSt
 }
 
 /** The options that a replay command must repeat, other than those which decide the cases. */
-function commandOptions({ backends }: Arguments): Pick<Report, "commandOptions"> {
-  if (backends.length === 0) return {};
-  return { commandOptions: backends.flatMap((backend) => ["--backend", backend]) };
+function commandOptions(parsed: Arguments): Pick<Report, "commandOptions"> {
+  const { backends, concurrency, maxHandles } = parsed;
+  const words = backends.flatMap((backend) => ["--backend", backend]);
+  if (concurrency !== undefined) words.push("--concurrency", String(concurrency));
+  if (maxHandles !== undefined) words.push("--max-handles", String(maxHandles));
+  return words.length === 0 ? {} : { commandOptions: words };
 }
 
 /** Selects the recorded failures, with the settings that found them unless others are given. */
@@ -108,11 +111,14 @@ async function runTargets(
 ): Promise<Report> {
   const subjects = targets.map(({ subject }) => subject);
   if (workers === 1) {
-    const executor = inProcessExecutor(resolveSettings(options), defaultConcurrency);
+    const executor = inProcessExecutor(
+      resolveSettings(options),
+      options.concurrency ?? defaultConcurrency,
+    );
     const splitting = { ...executor, splitsScenarios: true };
     return await runSuiteOn(progress.follow(splitting), subjects, requirements, options);
   }
-  const pool = new WorkerPool(subjects, resolveSettings(options), workers);
+  const pool = new WorkerPool(subjects, resolveSettings(options), workers, options.concurrency);
   try {
     const signal = AbortSignal.any([options.signal, pool.failure]);
     const report = await runSuiteOn(progress.follow(pool), subjects, requirements, {

@@ -38,6 +38,13 @@ export interface Requirement {
    * fail too. With `bail`, it runs after the short requirements.
    */
   readonly isBroad?: true;
+  /**
+   * The most handles and running hooks that the check has at once, which the runner reserves for it.
+   * Above 6, it must make do with `context.handles`. Default: 2, or 3 for a stress requirement.
+   */
+  readonly handles?: number;
+  /** Set if the check affects other stores, as a restart does. No other check runs beside it. */
+  readonly runsAlone?: true;
   /** Tests the backend. Throws, preferably an AssertionError, if it violates the requirement. */
   readonly check: (context: CheckContext) => Promise<void>;
 }

@@ -89,6 +89,8 @@ export interface CheckContext extends Instance {
   readonly subject?: Subject;
   /** Which scenarios to run. */
   readonly lives?: LifeSettings;
+  /** How many handles and running hooks the check may have at once. Infinity without a limit. */
+  readonly handles?: number;
   /** Whether the subject has `steps`. */
   readonly hasSteps: boolean;
   /** Opens another fresh store. `onStep` receives its steps, including those of opening it. */

@@ -22,6 +22,8 @@ export interface CheckSettings {
   readonly measureSlowness: MeasureSlowness;
   readonly full: boolean;
   readonly lives: LifeSettings;
+  /** Its default depends on the subject. */
+  readonly maxHandles?: number | undefined;
 }
 
 /** Options that apply to every requirement of a run. */
@@ -51,6 +53,11 @@ export interface CheckOptions {
   readonly thoroughSeconds?: number | undefined;
   /** Replay one scenario. Pass the `life` field of a failed requirement's report. */
   readonly life?: string | undefined;
+  /**
+   * The most open handles and running hooks at once, over all checks. At least 6. Default: 16, or
+   * no limit for a subject with `steps`.
+   */
+  readonly maxHandles?: number | undefined;
 }
 
 /** A time budget below this many seconds selects quick mode. */
@@ -72,6 +79,7 @@ export function resolveSettings(options: CheckOptions): CheckSettings {
     timeoutMs: options.timeoutMs ?? ((options.full ?? isCi) ? 60_000 : 30_000),
     measureSlowness: options.measureSlowness ?? measureSlowness,
     full,
+    maxHandles: options.maxHandles,
     lives: {
       count: randomScenarios,
       seconds: options.thoroughSeconds,

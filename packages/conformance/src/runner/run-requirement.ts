@@ -30,6 +30,8 @@ import {
 import type { PreparedSubject } from "./subject/prepare-subject.ts";
 import { createScope, type RequirementScope, runInScope } from "./leaks/requirement-scope.ts";
 import { NotApplicableSignal, SkipSignal } from "./results/skip-signal.ts";
+import { grantedHandles, handleLimit } from "./admission.ts";
+import { hasOwnStores } from "./own-stores.ts";
 
 /** How long the operating system gets to release closed handles before they count as leaks. */
 const leakGraceMs = 250;
@@ -69,8 +71,13 @@ export async function checkRequirement(
   const checked = new Findings();
   const check = async (): Promise<void> => {
     try {
-      const instance = await stores.openFresh();
-      await requirement.check(createContext(prepared, instance, stores, seed, settings, checked));
+      const instance = hasOwnStores(requirement.check) ? undefined : await stores.openFresh();
+      const handles = grantedHandles(
+        requirement,
+        handleLimit(prepared.subject, settings.maxHandles),
+      );
+      const own = { ...settings, seed, handles };
+      await requirement.check(createContext(prepared, instance, stores, own, checked));
     } catch (error) {
       checked.addError(error, calls.timeouts, measureSlowness);
       checked.failedAt = calls.history.positionOf(causeChain(error));
@@ -192,35 +199,39 @@ function timeoutLine(timeoutMs: number, calls: CallLog): string {
 
 function createContext(
   prepared: PreparedSubject,
-  instance: Instance,
+  first: Instance | undefined,
   stores: OpenStores,
-  seed: number,
-  { full, lives }: CheckSettings,
+  { seed, full, lives, handles }: CheckSettings & { readonly handles: number },
   findings: Findings,
 ): CheckContext {
-  return {
+  const instance = (): Instance => {
+    if (first === undefined) throw new Error("a check with its own stores has no first store");
+    return first;
+  };
+  const context: CheckContext = {
     get backend() {
-      return instance.backend;
+      return instance().backend;
     },
-    reopen: () => instance.reopen(),
-    openAnew: () => instance.openAnew(),
-    openAgain: () => instance.openAgain(),
-    crash: () => instance.crash(),
-    cutPower: () => instance.cutPower(),
-    left: (...args) => instance.left(...args),
-    killed: (script) => instance.killed(script),
-    outside: () => instance.outside(),
-    disconnect: async () => instance.disconnect?.(),
-    compact: async () => instance.compact?.(),
-    fail: () => instance.fail(),
-    damage: (way, ref) => instance.damage(way, ref),
-    outdate: () => instance.outdate(),
-    discard: () => instance.discard(),
+    reopen: () => instance().reopen(),
+    openAnew: () => instance().openAnew(),
+    openAgain: () => instance().openAgain(),
+    crash: () => instance().crash(),
+    cutPower: () => instance().cutPower(),
+    left: (...args) => instance().left(...args),
+    killed: (script) => instance().killed(script),
+    outside: () => instance().outside(),
+    disconnect: async () => instance().disconnect?.(),
+    compact: async () => instance().compact?.(),
+    fail: () => instance().fail(),
+    damage: (way, ref) => instance().damage(way, ref),
+    outdate: () => instance().outdate(),
+    discard: () => instance().discard(),
     capabilities: prepared.capabilities,
     samples: samplesOf(prepared),
     seed,
     full,
     lives,
+    handles,
     subject: prepared.subject,
     hasSteps: prepared.subject.steps === true,
     openAnother: (onStep) => stores.openFresh(onStep),
@@ -238,6 +249,8 @@ function createContext(
     },
     note: (text) => void findings.notes.add(text),
   };
+  // Checks copy their context, which reads every enumerable member.
+  return Object.defineProperty(context, "backend", { enumerable: first !== undefined });
 }
 
 async function findLeaks(

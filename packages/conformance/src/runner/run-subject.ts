@@ -8,12 +8,12 @@ import type { Requirement } from "../requirements/requirement.ts";
 import type { LifeSettings } from "./check-settings.ts";
 import { waitUntil } from "./timing/deadline.ts";
 import type { Executor } from "./executor.ts";
-import { mapConcurrently } from "./map-concurrently.ts";
+import { Admission, handleLimit } from "./admission.ts";
 import { missingHooks } from "./subject/missing-hooks.ts";
 import { openFileGaps } from "./leaks/open-files.ts";
 import { applyKnownFailures, combine, notRun, type RequirementOutcome } from "./results/outcome.ts";
 import type { PreparedSubject } from "./subject/prepare-subject.ts";
-import { schedule, sleepingIds, type Task } from "./schedule.ts";
+import { schedule, type Task } from "./schedule.ts";
 
 /** A progress event of a run. */
 export type RunEvent =
@@ -52,6 +52,7 @@ export interface SubjectRun {
   /** The whole suite, which `knownFailures` may name. */
   readonly suite: readonly Requirement[];
   readonly lives: LifeSettings;
+  readonly maxHandles: number | undefined;
   readonly executor: Executor;
   /** Stops the run. Requirements that have not finished are reported as not run. */
   readonly signal: AbortSignal;
@@ -150,7 +151,7 @@ interface Progress {
 async function runTasks(
   prepared: PreparedSubject,
   requirements: readonly Requirement[],
-  { executor, lives, bail, signal, observe, onFailure }: SubjectRun,
+  { executor, lives, maxHandles, bail, signal, observe, onFailure }: SubjectRun,
 ): Promise<RequirementReport[]> {
   const tasks = schedule(requirements, lives, { split: executor.splitsScenarios, bail });
   const states = new Map<Requirement, Progress>();
@@ -177,16 +178,8 @@ async function runTasks(
     observe({ type: "requirement-end", subject: prepared.subject.name, outcome });
     if (failsRun(outcome.report)) onFailure();
   };
-  // A concurrency of 1 is a promise to subjects whose stores affect one another.
-  const isAside = ({ requirement }: Task): boolean =>
-    executor.concurrency > 1 && sleepingIds.includes(requirement.id);
-  await Promise.all([
-    ...tasks.filter(isAside).map(runTask),
-    mapConcurrently(
-      tasks.filter((task) => !isAside(task)),
-      executor.concurrency,
-      runTask,
-    ),
-  ]);
+  const handles = handleLimit(prepared.subject, maxHandles);
+  const admission = new Admission({ checks: executor.concurrency, handles });
+  await Promise.all(tasks.map((task) => admission.run(task.requirement, () => runTask(task))));
   return requirements.map((each) => (states.get(each)?.outcome ?? notRun(each)).report);
 }

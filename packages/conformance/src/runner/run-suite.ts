@@ -83,6 +83,7 @@ export async function runSuiteOn(
         selected,
         suite,
         lives: settings.lives,
+        maxHandles: settings.maxHandles,
         executor,
         bail: options.bail === true,
         signal,

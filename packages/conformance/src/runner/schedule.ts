@@ -67,8 +67,8 @@ export function schedule(
   { split, bail }: Order,
 ): Task[] {
   const stages: readonly Stage[] = bail
-    ? ["sleeping", "basic", "short", "slow", "stress"]
-    : ["sleeping", "basic", "stress", "slow", "short"];
+    ? ["sleeping", "basic", "short", "slow", "stress", "alone"]
+    : ["sleeping", "basic", "stress", "slow", "short", "alone"];
   const tasks = requirements.flatMap((requirement): Task[] => {
     const count = split ? scenarioCount(requirement.check, settings) : undefined;
     if (count === undefined || count < 1) return [{ requirement }];
@@ -79,9 +79,10 @@ export function schedule(
   return tasks.toSorted((a, b) => rank(a) - rank(b) || (a.scenario ?? 0) - (b.scenario ?? 0));
 }
 
-type Stage = "sleeping" | "basic" | "short" | "slow" | "stress";
+type Stage = "sleeping" | "basic" | "short" | "slow" | "stress" | "alone";
 
-function stageOf({ id, isBroad }: Requirement): Stage {
+function stageOf({ id, isBroad, runsAlone }: Requirement): Stage {
+  if (runsAlone === true) return "alone";
   if (sleepingIds.includes(id)) return "sleeping";
   if (basicIds.includes(id)) return "basic";
   if (isBroad === true) return "stress";

@@ -10,6 +10,7 @@ import { resized, variation } from "./scripts.ts";
 import type { Script } from "./step.ts";
 import { reopenAndVerify } from "./steps/crashes.ts";
 import { verifyAll } from "./steps/writes.ts";
+import { hasOwnStores, withOwnStores } from "../runner/own-stores.ts";
 
 type Check = (context: CheckContext) => Promise<void>;
 
@@ -21,10 +22,10 @@ const quickSize = 24;
  * model. If the backend cannot run a step that is not optional, the requirement is not applicable.
  */
 export function scenario(...script: Script): Check {
-  return async (context) => {
+  return withOwnStores(async (context) => {
     const unmet = await runFocused(context, script);
     if (unmet !== undefined) notApplicable(context, `the check needs ${unmet}`);
-  };
+  });
 }
 
 /**
@@ -35,14 +36,21 @@ export function scenarioNeeding(
   hook: "crash" | "damage" | "reopen" | "outside" | "cutPower",
   ...script: Script
 ): Check {
-  return async (context) => {
-    if (hook === "outside") await context.outside();
-    else if (context.subject?.[hook] === undefined) context.skip(`the subject has no ${hook}()`);
+  return withOwnStores(async (context) => {
+    if (hook === "outside") {
+      if (context.subject?.outside === undefined) requireSecondHandle(context);
+    } else if (context.subject?.[hook] === undefined) context.skip(`the subject has no ${hook}()`);
     else if (context.subject.reopen === undefined) context.skip("the subject has no reopen()");
     else if (hook === "cutPower" && context.subject.crash === undefined)
       context.skip("the subject has no crash()");
     await scenario(...script)(context);
-  };
+  });
+}
+
+function requireSecondHandle({ capabilities, subject, skip }: CheckContext): void {
+  if (capabilities.sharing !== "shared")
+    skip("the subject has no outside(), and the store is not shared");
+  if (subject?.reopen === undefined) skip("the subject has no reopen()");
 }
 
 /** Returns what a required step needed in order to run; undefined if every required step ran. */
@@ -106,14 +114,15 @@ export function stressScenarios({ scripts, stepPool }: StressScenarios): Check {
     }
     for (const note of notes) context.note?.(note);
   };
-  return splittable(check, ({ count }) => scripts.length + count);
+  return splittable(withOwnStores(check), ({ count }) => scripts.length + count);
 }
 
 /** A check whose new stores connect through a relay, if the subject has an `endpoint`. */
 export function throughRelay(check: Check): Check {
-  return (context) => {
+  const relayed: Check = (context) => {
     const openAnother: CheckContext["openAnother"] = (onStep) =>
       context.openRelayed?.(onStep) ?? context.openAnother(onStep);
     return check({ ...context, openAnother });
   };
+  return hasOwnStores(check) ? withOwnStores(relayed) : relayed;
 }

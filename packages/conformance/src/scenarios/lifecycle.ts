@@ -6,6 +6,7 @@ import type { Instance } from "../runner/check-context.ts";
 import { Model } from "./model.ts";
 import type { Scenario } from "./scenario.ts";
 import { Watches } from "./watches.ts";
+import { settleWithin } from "../runner/timing/deadline.ts";
 
 /** Closes every handle, and checks that the watches end: with an error if the store has failed. */
 export async function closeHandles(scenario: Scenario, isFailed = false): Promise<void> {
@@ -62,12 +63,12 @@ export async function replaceWithNewStore(scenario: Scenario): Promise<void> {
   scenario.watches = new Watches(scenario);
 }
 
-/**
- * Starts closing the store of a failed scenario without waiting. If it hangs, the runner closes it
- * later.
- */
-export function abandonStore(scenario: Scenario): void {
+/** How long a failed scenario waits for its store to go, so that shrinking adds no handles. */
+const abandonMs = 1_000;
+
+/** Closes the store of a failed scenario. If that hangs, the runner closes it later. */
+export async function abandonStore(scenario: Scenario): Promise<void> {
   scenario.watches.release();
   for (const handle of scenario.handles) void rejection(handle.close());
-  void rejection(scenario.instance.discard());
+  await settleWithin(rejection(scenario.instance.discard()), abandonMs);
 }

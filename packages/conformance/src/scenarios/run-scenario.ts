@@ -101,6 +101,7 @@ async function runSteps(
       const linesBefore = trace.length;
       const needsBefore = unmetNeeds.length;
       await run(scenario, new Random(stepSeed), size);
+      await scenario.closeRetiredWriters();
       // A step that added to the trace did run, even if it left out a part.
       const need = trace.length === linesBefore ? unmetNeeds[needsBefore] : undefined;
       if (need === undefined) ran.add(run);
@@ -114,7 +115,7 @@ async function runSteps(
     history?.markFailure(error);
     history?.abandonStoresSince(startedAt);
     const lines = [...trace, ...failureContext(scenario, errorLine(error))];
-    abandonStore(scenario);
+    await abandonStore(scenario);
     return { error, steps: steps.slice(0, started), trace: lines };
   }
   const unmetRequirement = [...skipped].find(([run]) => !ran.has(run))?.[1];

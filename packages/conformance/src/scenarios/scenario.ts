@@ -116,6 +116,12 @@ export class Scenario implements WatchHost {
   /** For each handle, how many of the model's changes it is known to show. */
   readonly caughtUpTo: Map<StoreBackend, number> = new Map();
   #externalWriter: Promise<OutsideWriter> | undefined;
+  /** The handle behind the external writer, if it is one. */
+  #writerHandle: StoreBackend | undefined;
+  /** Handles of earlier external writers. */
+  readonly #retired: StoreBackend[] = [];
+  /** The number of crash images that are being compared. */
+  openImages = 0;
   #crashes = 0;
 
   /** Starts a scenario on a new store. */
@@ -158,6 +164,14 @@ export class Scenario implements WatchHost {
     return this.isDurable && this.context.subject.crash !== undefined && this.others.length === 0;
   }
 
+  /** How many crash images may be open at once. A subject with `steps` gets one at every step. */
+  get maxImages(): number {
+    const { handles = Infinity, hasSteps } = this.context;
+    return hasSteps
+      ? Infinity
+      : Math.max(1, handles - (this.#externalWriter === undefined ? 1 : 2));
+  }
+
   /**
    * Whether closing leaves no handle open. The external writer of a shared store may be a handle.
    */
@@ -193,7 +207,7 @@ export class Scenario implements WatchHost {
 
   /** Another client of the store's system. */
   externalWriter(): Promise<OutsideWriter> {
-    return (this.#externalWriter ??= this.instance.outside());
+    return (this.#externalWriter ??= this.#openWriter(this.instance.backend));
   }
 
   /**
@@ -201,17 +215,28 @@ export class Scenario implements WatchHost {
    * handle has every acknowledged write, and must not wait to agree with the one that is cut off.
    */
   async renewExternalWriter(): Promise<void> {
-    const isHandle =
-      this.context.subject.outside === undefined && this.capabilities.sharing === "shared";
-    this.#externalWriter = isHandle
-      ? this.instance.openAgain().then((other) => throughHandle(other, other))
-      : this.instance.outside();
+    if (this.#writerHandle !== undefined) this.#retired.push(this.#writerHandle);
+    // Only the hook cuts other handles off. Those are closed after the step, which ends the outage.
+    if (this.context.subject.disconnect === undefined) await this.closeRetiredWriters();
+    this.#externalWriter = this.#openWriter();
     await this.#externalWriter;
+  }
+
+  async closeRetiredWriters(): Promise<void> {
+    for (const handle of this.#retired.splice(0)) await this.awaitLongCall("close", handle.close());
+  }
+
+  async #openWriter(agreesWith?: StoreBackend): Promise<OutsideWriter> {
+    if (this.context.subject.outside !== undefined || this.capabilities.sharing !== "shared")
+      return await this.instance.outside();
+    this.#writerHandle = await this.instance.openAgain();
+    return throughHandle(this.#writerHandle, agreesWith ?? this.#writerHandle);
   }
 
   /** Makes the next `externalWriter` call open a new client. */
   forgetExternalWriter(): void {
     this.#externalWriter = undefined;
+    this.#writerHandle = undefined;
   }
 
   /** Adds a line to the trace. The calls that follow are shown below it. */

@@ -107,7 +107,7 @@ export function itemsOf(snapshot: Uint8Array): readonly Resource[] {
 /**
  * Opens a crash image taken at this instant and compares it with the allowed states. The store
  * itself keeps running. This finds a lost write before a later write, a compaction or `close` can
- * hide it.
+ * hide it. Does nothing while the check has no handle to spare.
  */
 export async function assertCrashImage(
   scenario: Scenario,
@@ -115,8 +115,10 @@ export async function assertCrashImage(
   states: readonly State[] = [scenario.model.entries()],
   isInstant = false,
 ): Promise<void> {
+  if (scenario.openImages >= scenario.maxImages) return;
   const by = scenario.nextCrashHook();
   if (by === undefined) return;
+  scenario.openImages++;
   const end = by === "crash" ? "a crash (CORE-102)" : "a power loss (CORE-105)";
   const what = `the store after ${end} ${when}`;
   const left = await scenario.awaitLongCall(
@@ -135,6 +137,7 @@ export async function assertCrashImage(
     treatAsReadFromStore(items, list.items);
   }
   await left.discard();
+  scenario.openImages--;
   assertAmong(scenario, { what, items, isInstant }, states);
 }
 

@@ -22,6 +22,7 @@ import { applicable, staleKnownFailures } from "../runner/run-subject.ts";
 import { profiles } from "../runner/select-requirements.ts";
 import { captureStrayErrors } from "../runner/leaks/stray-errors.ts";
 import type { Subject } from "../runner/subject/subject.ts";
+import { Admission, handleLimit } from "../runner/admission.ts";
 
 /** The options of {@link conformance}. All have defaults. */
 export interface ConformanceOptions extends CheckOptions {
@@ -46,6 +47,11 @@ export function conformance(subject: Subject, options: ConformanceOptions = {}):
   const requirements = options.requirements ?? suite;
   describe(subject.name, async () => {
     const prepared = await prepareSubject(subject, settings);
+    // Vitest limits the number of tests at once.
+    const admission = new Admission({
+      checks: requirements.length,
+      handles: handleLimit(subject, settings.maxHandles),
+    });
 
     beforeAll(() => {
       const stopTracking = trackHandles();
@@ -73,7 +79,9 @@ export function conformance(subject: Subject, options: ConformanceOptions = {}):
           const name = `${requirement.id} ${requirement.level} ${requirement.title}`;
           test(name, limits, async ({ skip, task }) => {
             refuseFakeTimers();
-            const { report, details } = await runRequirement(prepared, requirement, settings);
+            const { report, details } = await admission.run(requirement, () =>
+              runRequirement(prepared, requirement, settings),
+            );
             if (failsRun(report)) throw failure(report, details, subject, settings);
             // Lets a JSON report tell these from tests that were skipped for a missing hook or
             // server.

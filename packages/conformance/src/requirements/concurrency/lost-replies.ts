@@ -28,6 +28,7 @@ export const lostReplyRequirements: readonly Requirement[] = [
     why: "The server may have acted before the reply was lost. A caller that is told `conflict` or `none` repeats or abandons a write that happened.",
     fix: "Turn off your client's automatic resending of writes. Throw `unavailable` with the outcome `unknown` once a request may have been sent.",
     appliesTo: allOf(canDisconnect, outlivesHandle),
+    handles: 6,
     check: throughRelay(async (context) => {
       for (const verb of verbsOf(context))
         await interruptEachStage(await context.openAnother(), verb);

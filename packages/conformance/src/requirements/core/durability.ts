@@ -47,6 +47,7 @@ export const durabilityRequirements: readonly Requirement[] = [
     why: "Users rely on a durable store to keep their data across restarts.",
     fix: "Check what `close` flushes, what `load` filters out, and that both use the same location. If only the largest body fails, set the Driver's `maxEnvelopeBytes`: an envelope is larger than its body.",
     appliesTo: isDurable,
+    handles: 3,
     check: stateSurvivesReopen,
   }),
   coreMust({
@@ -74,6 +75,7 @@ export const durabilityRequirements: readonly Requirement[] = [
     why: "Once a write is acknowledged, the caller may discard its own copy.",
     fix: "Resolve after the system has the write, not when it is queued. Do not write behind or commit on a timer.",
     appliesTo: isDurable,
+    handles: 6,
     check: scenarioNeeding(
       "crash",
       ...repeat(2, crashAtAcknowledgements({ writes: 4 })),

@@ -29,6 +29,7 @@ export const layoutRequirements: readonly Requirement[] = [
     why: "Real stores have names such as `shop` and `shop-test`. A restore of the first must not erase the second.",
     fix: "End the store's key prefix with a separator that no name contains, wherever you list or delete by prefix.",
     appliesTo: outlivesHandle,
+    handles: 5,
     check: relatedStoresAreApart,
   }),
   coreMust({

@@ -74,6 +74,7 @@ export const lifecycleRequirements: readonly Requirement[] = [
       "`close` completes every accepted write before it resolves. A write is accepted, at the latest, once the backend has answered any write that was called in the same tick. A write called before `close` but not yet accepted may reject with `closed` and outcome `none`. If `close` reaches its own time limit, writes in flight reject with `closed` and outcome `unknown`. Every write settles.",
     why: "A caller hangs if its promise never settles. If an acknowledged write is dropped, the caller wrongly believes that it is stored.",
     fix: "Register each write when it is called, and make `close` wait for all registered writes, including queued ones.",
+    handles: 3,
     check: closeWaitsForWrites,
   }),
   coreMust({

@@ -22,6 +22,7 @@ export const lostLockRequirements: readonly Requirement[] = [
     why: "A lock that belongs to a connection ends with it. A client that reconnects by itself is then one of two writers.",
     fix: "Write on the connection that holds the lock, or check a fencing token in each write. When the lock is lost, throw `StoreFailedError` or abort `failureSignal`.",
     appliesTo: allOf(declares("sharing", "exclusive"), canDisconnect, outlivesHandle),
+    handles: 4,
     check: throughRelay(async (context) => {
       await oldHolderDoesNotWrite(context);
       await oldHolderDoesNotOverwrite(context);

@@ -74,6 +74,7 @@ export const sharingRequirements: readonly Requirement[] = [
         condition("the subject has no `outside`", (_, { outside }) => outside === undefined),
       ),
     ),
+    handles: 3,
     check: scenarioNeeding(
       "outside",
       optional(watchAll()),

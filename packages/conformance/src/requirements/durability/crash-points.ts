@@ -14,6 +14,8 @@ export type CrashHook = "crash" | "cutPower";
 /** The opened crash image from one point of a write. */
 interface CrashImage {
   readonly end: Instance;
+  /** The number of its crash point, from 1. */
+  readonly number: number;
   /** Whether the write had been acknowledged by then. */
   readonly isAcknowledged: boolean;
   /** Whether the `close` that follows the write had begun by then. */
@@ -42,24 +44,38 @@ export interface CrashingStore {
  */
 const pointsAtEachTurn = 8;
 
-/** Opens a fresh store. */
+/** A request to a server takes many turns, so further turns would only repeat the same image. */
+const pointsAtEachTurnOnServer = 2;
+
+/** Which of a write's crash images to take, if they may not all be open at once. */
+export interface ImageRange {
+  readonly skip: number;
+  readonly count: number;
+}
+
+/** Opens a fresh store. The range applies only to images from before the acknowledgement. */
 export async function openCrashingStore(
   context: CheckContext,
   by: CrashHook,
+  { skip, count }: ImageRange = { skip: 0, count: Infinity },
 ): Promise<CrashingStore> {
   let take: (() => void) | undefined;
   const store = await context.openAnother((_, kind) => {
     if (by === "cutPower" || kind === "change") take?.();
   });
+  const turns =
+    context.subject?.endpoint === undefined ? pointsAtEachTurn : pointsAtEachTurnOnServer;
   const lastWrite: CrashingStore["lastWrite"] = async (write, what, onStep) => {
     const points: Promise<CrashImage>[] = [];
+    let passed = 0;
     let isDone = false;
     let isClosing = false;
     const taken = (): void => {
       const phase = { isAcknowledged: isDone, isClosing };
-      // What a power loss leaves is random, so take two images.
-      for (let time = 0; time < (by === "crash" ? 1 : 2); time++) {
-        const point = store.left(by, onStep).then((end) => ({ end, ...phase }));
+      for (let time = 0; time < imagesPerPoint(by); time++) {
+        const number = ++passed;
+        if (!isDone && (number <= skip || number > skip + count)) continue;
+        const point = store.left(by, onStep).then((end) => ({ end, number, ...phase }));
         point.catch(() => {}); // awaited below
         points.push(point);
       }
@@ -69,11 +85,11 @@ export async function openCrashingStore(
     written.catch(() => {}); // awaited below
     for (let point = 0; !context.hasSteps && !isDone; point++) {
       taken();
-      await pause(point, written);
+      await pause(point - turns, written);
     }
     await written;
     assert(
-      points.length > 0,
+      passed > 0,
       `the subject declares steps: true, but context.step() was never called during ${what}`,
     );
     taken();
@@ -92,13 +108,18 @@ export async function openCrashingStore(
  * Waits for the next crash point: one turn at first, later 1, 2, 4, … ms, but no longer than the
  * write takes.
  */
-async function pause(point: number, written: Promise<unknown>): Promise<void> {
-  if (point < pointsAtEachTurn) return nextTurn();
+async function pause(exponent: number, written: Promise<unknown>): Promise<void> {
+  if (exponent < 0) return nextTurn();
   const done = written.then(
     () => {},
     () => {},
   );
-  await settleWithin(done, 2 ** (point - pointsAtEachTurn));
+  await settleWithin(done, 2 ** exponent);
+}
+
+/** What a power loss leaves is random, so it gets two images. */
+export function imagesPerPoint(by: CrashHook): number {
+  return by === "crash" ? 1 : 2;
 }
 
 /** The name of a crash kind in messages. */

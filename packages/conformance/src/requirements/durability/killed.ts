@@ -50,7 +50,9 @@ async function writersAreKilled(context: CheckContext): Promise<void> {
     const { acknowledged, open } = await store.killed(scriptOf(store.backend, writes, end));
     const count = acknowledged.reduce((sum, each) => sum + each, 0);
     const what = `after kill ${round + 1}, which followed ${plural(count, "acknowledged write")},`;
+    const killed = store;
     store = await assertResolves(open(), `opening the store ${what}`);
+    if (killed.backend !== store.backend) await killed.discard();
     const found = await stateOf(store.backend, what);
     for (const [client, own] of writes.entries()) {
       const known = acknowledged[client] ?? 0;

@@ -28,7 +28,13 @@ import { anyOf, condition } from "../applicability.ts";
 import { durabilityMust } from "../chapters.ts";
 import { declares, supportsRestore, supportsWatch } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
-import { type CrashHook, nameOf as nameOfCrash, openCrashingStore } from "./crash-points.ts";
+import {
+  type CrashHook,
+  nameOf as nameOfCrash,
+  openCrashingStore,
+  type ImageRange,
+  imagesPerPoint,
+} from "./crash-points.ts";
 import {
   afterWrite,
   assertAcceptsWrite,
@@ -39,6 +45,10 @@ import {
   stateOf,
   type Write,
 } from "./store-state.ts";
+import { withOwnStores } from "../../runner/own-stores.ts";
+
+/** A store, and as many of its crash images as may be open at once under a limit. */
+const handles = 8;
 
 export const durabilitySequenceRequirements: readonly Requirement[] = [
   durabilityMust({
@@ -48,6 +58,7 @@ export const durabilitySequenceRequirements: readonly Requirement[] = [
     why: "Each step of a write leaves a different state in storage, and recovery often overlooks one of them.",
     fix: "Make one step the commit point. Recovery discards everything before it and repeats everything after it.",
     check: crashEverySequence("crash", () => 3),
+    handles,
   }),
   durabilityMust({
     id: "DUR-011",
@@ -57,6 +68,7 @@ export const durabilitySequenceRequirements: readonly Requirement[] = [
     fix: "Sync the file, then rename it, then sync the directory.",
     // Power loss takes two images per crash point, so only a full run uses three writes.
     check: crashEverySequence("cutPower", (full) => (full ? 3 : 2)),
+    handles,
     appliesTo: declares("durability", "power-loss"),
   }),
   durabilityMust({
@@ -66,6 +78,7 @@ export const durabilitySequenceRequirements: readonly Requirement[] = [
     why: "Bodies larger than a page, chunk or row use a separate code path that is rarely tested.",
     fix: "Store the parts first, then make them visible with one final write.",
     check: crashLargeWrites,
+    handles,
   }),
   durabilityMust({
     id: "DUR-004",
@@ -141,7 +154,8 @@ async function crashLargeWrites(context: CheckContext): Promise<void> {
 }
 
 /**
- * The number of sequences tested concurrently. A disk-backed store spends most of its time waiting.
+ * The number of sequences tested concurrently if handles are not limited. A disk-backed store
+ * spends most of its time waiting.
  */
 const lanes = 4;
 
@@ -165,15 +179,19 @@ function crashEverySequence(
       .toSorted((one, other) => one.length - other.length)
       .filter((_, i) => shard === undefined || i % shards === shard);
     let completed = 0;
-    await mapConcurrently(shortestFirst, lanes, async (writes) => {
-      if (writes.length > 1 && performance.now() >= deadline) return;
-      await crashSequence(context, by, writes);
-      completed++;
-    });
+    await mapConcurrently(
+      shortestFirst,
+      Number.isFinite(context.handles) ? 1 : lanes,
+      async (writes) => {
+        if (writes.length > 1 && performance.now() >= deadline) return;
+        await crashSequence(context, by, writes);
+        completed++;
+      },
+    );
     if (completed < shortestFirst.length)
       context.note?.(`quick mode ran ${completed} of ${shortestFirst.length} write sequences`);
   };
-  return splittable(check, () => shards);
+  return splittable(withOwnStores(check), () => shards);
 }
 
 /**
@@ -186,8 +204,23 @@ async function crashSequence(
   writes: readonly Write[],
   next?: Write,
 ): Promise<void> {
+  // The context's store, the crashing one and the images after the write also need handles.
+  const count = (context.handles ?? Infinity) - 2 - imagesPerPoint(by);
+  for (let skip = 0, hasMore = true; hasMore; skip += count) {
+    hasMore = await crashInRange(context, by, { skip, count }, writes, next);
+  }
+}
+
+/** Runs the sequence on a new store. Returns whether its write had crash points after the range. */
+async function crashInRange(
+  context: CheckContext,
+  by: CrashHook,
+  range: ImageRange,
+  writes: readonly Write[],
+  next: Write | undefined,
+): Promise<boolean> {
   const last = writes.at(-1) as Write;
-  const { store, lastWrite } = await openCrashingStore(context, by);
+  const { store, lastWrite } = await openCrashingStore(context, by, range);
   let before: State = new Map();
   for (const write of writes.slice(0, -1)) {
     await perform(store.backend, write);
@@ -196,13 +229,13 @@ async function crashSequence(
   const after = afterWrite(before, last);
   const what = writes.map(nameOf).join(", then ");
   const points = await lastWrite(() => perform(store.backend, last), what);
-  for (const [number, { end, isAcknowledged, isClosing }] of points.entries()) {
+  for (const { end, number, isAcknowledged, isClosing } of points) {
     const phase = isClosing
       ? "while the store was closing after"
       : isAcknowledged
         ? "right after"
         : "during";
-    const when = `after ${nameOfCrash(by)} ${phase} the last write of "${what}" (crash point ${number + 1} of ${points.length})`;
+    const when = `after ${nameOfCrash(by)} ${phase} the last write of "${what}" (crash point ${number} of ${points.at(-1)?.number})`;
     const allowed = isAcknowledged ? [after] : between(before, last, context.capabilities);
     assertState(await stateOf(end.backend, when), allowed, `the resources ${when}`);
     // Leftovers that block a write also occur in short sequences, so long ones skip this check.
@@ -211,6 +244,8 @@ async function crashSequence(
     await end.discard();
   }
   await store.discard();
+  const firstAfter = points.find(({ isAcknowledged }) => isAcknowledged)?.number ?? 0;
+  return firstAfter - 1 > range.skip + range.count;
 }
 
 /** The states that are allowed while a write is in flight. */

@@ -53,6 +53,7 @@ export const durabilityStressRequirements: readonly Requirement[] = [
     why: "State left by one run may cause a failure only two restarts later.",
     fix: "Check what is stored in addition to the resources (counters, positions, logs) and what clears it.",
     isBroad: true,
+    handles: 8,
     check: stressScenarios({
       scripts: [
         [

@@ -41,6 +41,7 @@ export const outageRequirements: readonly Requirement[] = [
     why: "A quiet store has no later change to reveal the gap, so a deleted resource stays visible or every read fails.",
     fix: "In `changes`, compare `from` with the system's current position too, not only with the next record. Check the boundary: one missing record is a gap.",
     appliesTo: allOf(hasHook("compact"), canDisconnect),
+    handles: 3,
     check: throughRelay(
       scenarioNeeding(
         "outside",

@@ -34,6 +34,7 @@ export const rollbackRequirements: readonly Requirement[] = [
       hasHook("crash"),
       hasHook("reopen"),
     ),
+    handles: 4,
     check: throughRelay(rollbacksAreNoticed),
   }),
 ];

@@ -50,6 +50,7 @@ export const externalStressRequirements: readonly Requirement[] = [
     why: "A client whose copy has missed a change undoes other clients' work.",
     fix: "Check how a newly opened handle joins its initial load to the change stream. No change may fall between them.",
     isBroad: true,
+    handles: 4,
     check: stressScenarios({
       scripts: [
         [
@@ -134,6 +135,7 @@ export const externalStressRequirements: readonly Requirement[] = [
     why: "Notifications sent while a client is disconnected are lost, which would leave its cache wrong permanently.",
     fix: "After reconnecting, continue from the last position seen, or reload everything.",
     appliesTo: canDisconnect,
+    handles: 3,
     check: throughRelay(
       scenario(
         applyAll(),

@@ -122,6 +122,7 @@ export const externalWriteRequirements: readonly Requirement[] = [
       "A snapshot includes other clients' writes, and restoring it into another store reproduces them.",
     why: "A backup that omits other clients' writes loses them.",
     fix: "Build the snapshot from the state that reads show, not from this handle's own writes.",
+    handles: 3,
     check: scenarioNeeding(
       "outside",
       takeSnapshot(),
@@ -199,6 +200,7 @@ export const externalWriteRequirements: readonly Requirement[] = [
     why: "A trimmed log or stream often continues silently from its oldest remaining entry, which leaves the handle's cache wrong permanently.",
     fix: 'In `changes`, check that the history still reaches back to `from`. If it does not, yield a `{ type: "gap" }` event, so that the SDK reloads.',
     appliesTo: allOf(hasHook("compact"), canDisconnect),
+    handles: 3,
     check: throughRelay(
       scenarioNeeding(
         "outside",

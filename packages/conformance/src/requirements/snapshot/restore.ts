@@ -193,6 +193,7 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
     why: "A machine that crashes during a rollback must not restart with a mixture of two states.",
     fix: 'Write the new state separately and switch to it in one step, such as a transaction or a rename. Or declare `restore: "resumable"`.',
     appliesTo: allOf(supportsRestore, declares("restore", "atomic"), isDurable),
+    handles: 6,
     check: scenarioNeeding(
       "crash",
       applyAll(),

@@ -46,6 +46,7 @@ export const snapshotStressRequirements: readonly Requirement[] = [
     fix: "Check everything that is split into parts: list pages, restore batches, and the cleanup of the previous state.",
     appliesTo: supportsRestore,
     isBroad: true,
+    handles: 4,
     check: stressScenarios({
       scripts: [
         [

@@ -49,6 +49,7 @@ export const watchStressRequirements: readonly Requirement[] = [
       "After a long idle period, a watch delivers the next change or rejects with `unavailable` or `timeout`. It never ends or misses changes silently.",
     why: "Most watches are idle most of the time, and their readers assume that no events means no changes.",
     fix: "Check idle timeouts and anything that expires with age. After reconnecting, continue from the last position.",
+    handles: 4,
     check: (context) => {
       const isThorough = (context.lives?.seconds ?? 0) >= 120;
       const seconds = isQuickMode(context.lives) ? 1 : isThorough ? 65 : 5;

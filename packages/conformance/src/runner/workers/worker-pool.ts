@@ -50,10 +50,16 @@ export class WorkerPool implements Executor {
   #lastTask = 0;
   #isClosing = false;
 
-  constructor(subjects: readonly Subject[], settings: CheckSettings, processes: number) {
+  constructor(
+    subjects: readonly Subject[],
+    settings: CheckSettings,
+    processes: number,
+    concurrency?: number,
+  ) {
     this.processes = processes;
     // Keep the total near that of one process, so that a server sees a similar load.
-    this.concurrency = processes * Math.max(2, Math.ceil(defaultConcurrency / processes));
+    this.concurrency =
+      concurrency ?? processes * Math.max(2, Math.ceil(defaultConcurrency / processes));
     this.#names = subjects.map(({ name }) => name);
     this.#seed = settings.seed;
     const sources = subjects.map((subject) => loadedFrom(subject) as SubjectSource);

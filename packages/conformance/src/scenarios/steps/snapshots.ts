@@ -84,6 +84,7 @@ async function during(
   call: Promise<unknown>,
   check: (point: number) => Promise<unknown>,
   turns = 5,
+  mostAtOnce = 25,
 ): Promise<void> {
   let isOver = false;
   const settled = rejection(call).finally(() => (isOver = true));
@@ -92,7 +93,7 @@ async function during(
     checks.push(awaitedLater(check(point)));
     await (point < turns ? nextTurn() : settleWithin(settled, 3 ** (point - turns)));
     // Limit concurrent reads, because a server has a limited number of connections.
-    await checks.at(-25);
+    await checks.at(-mostAtOnce);
   }
   await Promise.all([call, ...checks]);
 }
@@ -177,7 +178,12 @@ export function crashDuringAtomicRestore({ count = 1 }: { readonly count?: numbe
         void ((++steps < 8 || [16, 140, 600, 1_050].includes(steps)) && checks.push(check()));
     // All stores in the process share one event loop, so many turns may pass before a large restore
     // starts writing.
-    await during(scenario.restore(built), async () => hasSteps || check(), size > 100 ? 200 : 5);
+    await during(
+      scenario.restore(built),
+      async () => hasSteps || check(),
+      size > 100 ? 200 : 5,
+      Math.min(25, scenario.maxImages),
+    );
     scenario.steps.listener = undefined;
     await Promise.all(checks);
   });
