@@ -13,6 +13,7 @@ import { GrpcCalls } from "./server/grpc-calls.ts";
 import { Listener } from "./server/listener.ts";
 import { repeat } from "./server/repeat.ts";
 import { callObserver, warningLog } from "./server/reporting.ts";
+import { storePage } from "./server/store-pages.ts";
 import { checkStore } from "./storage/check-store.ts";
 import { Engine } from "./storage/engine.ts";
 import { defaultTuning, type Tuning } from "./storage/engine-options.ts";
@@ -130,7 +131,9 @@ export async function startFace(
     listener.serve({
       onCall: (stream, path) => calls.handle(stream, path),
       // etcd calls its health check `/health`.
-      onPage: (path) => monitor.answer(path === "/health" ? "/readyz" : path),
+      onPage: (path, hostHeader) =>
+        storePage(store, { path, host: hostHeader, hasTls: tls !== undefined }) ??
+        monitor.answer(path === "/health" ? "/readyz" : path),
     });
     started.resolve();
     const apiServerFlags = apiServerFlagsOf(url, prefix);

@@ -125,6 +125,10 @@ async function* examineStore(
   ];
   if (diagnostics.state === "failed")
     problems.push(`the store has failed (${diagnostics.lastError}): restart the server`);
+  const serverProblem = diagnostics.state === "failed" ? undefined : await store.serverProblem?.();
+  if (serverProblem !== undefined) problems.push(serverProblem);
+  for (const line of diagnosticLines(diagnostics, "problems"))
+    yield ["problem", `${name}: ${line}`];
   const unitProblems = [...unitLines(diagnostics, "drift"), ...unitLines(diagnostics, "notRun")];
   for (const problem of new Set([...problems, ...unitProblems]))
     yield ["problem", `${name}: ${problem}`];

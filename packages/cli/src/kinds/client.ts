@@ -85,6 +85,10 @@ async function serverClient(address: string, terminal: Terminal, mode: OpenMode)
     // An older server has only the Kubernetes API, which is enough here.
     if (!BackendError.is(error, "unsupported")) throw error;
   });
+  if (served?.isEtcdFace === true) {
+    const fix = "use kubectl with its kube-apiserver, or stop it and use the store's own address";
+    throw new BackendError("unsupported", `${new URL(address).origin} is an etcd face: ${fix}`);
+  }
   if (mode === "read" && served !== undefined) warnOfDamage(terminal, served.diagnostics());
   const defaultNamespace = served?.capabilities.defaultNamespace ?? fallbackNamespace;
   return {

@@ -32,14 +32,16 @@ export async function connectToServer(
   const url = URL.parse(address);
   if (url === null)
     throw new BackendError("invalid_reference", "invalid server URL: use http://127.0.0.1:8001");
-  const { ca, token } = await credentialsFor(url, environment);
+  const { ca, token, identity } = await credentialsFor(url, environment);
   // Importing these loads all of Node's HTTP clients, which a command on a local store does not
   // need.
   const { request: send } =
     url.protocol === "https:" ? await import("node:https") : await import("node:http");
   const authorization = token === undefined ? {} : { authorization: `Bearer ${token}` };
   const trust =
-    url.protocol === "https:" ? clientTlsOptions(url.hostname, withoutUndefined({ ca })) : {};
+    url.protocol === "https:"
+      ? clientTlsOptions(url.hostname, withoutUndefined({ ca, ...identity }))
+      : {};
   warnOfIgnoredProxy(environment, url);
 
   return async (path, { method = "GET", headers, body } = {}) => {
@@ -73,6 +75,11 @@ function describe(protocol: string, { code = "", message }: NodeJS.ErrnoExceptio
   if (code === "ERR_TLS_CERT_ALTNAME_INVALID")
     return "has a certificate for another host name: use that name in the URL";
   if (code === "CERT_HAS_EXPIRED") return "has an expired certificate: renew it";
+  if (code.endsWith("ALERT_CERTIFICATE_REQUIRED"))
+    return "requires a client certificate: add cert=FILE&key=FILE to the URL's parameters";
+  // Node's server hangs up on a certificate that it does not accept. Others send an alert.
+  if (protocol === "https:" && /^(?:ECONNRESET|EPIPE)$|_ALERT_/.test(code))
+    return "closed the connection: if it is an etcd face, cert=FILE&key=FILE must name a valid certificate from its client CA";
   if (/CERT|SIGNATURE/.test(code))
     return `has a certificate that is not trusted: ${credentialsHint} ?ca=FILE to the URL`;
   if (code === "EPROTO" || code === "ERR_SSL_WRONG_VERSION_NUMBER")

@@ -1,6 +1,6 @@
 /** Finds the certificate and token with which to reach a running `engenho serve`. */
 
-import { X509Certificate } from "node:crypto";
+import { createPrivateKey, type KeyObject, X509Certificate } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { delimiter } from "node:path";
 import { BackendError, readYaml, writeJson } from "@engenho/sdk";
@@ -10,6 +10,14 @@ export interface Credentials {
   /** The certificate to trust, in PEM. Default: the authorities of Node and the system. */
   readonly ca?: string | undefined;
   readonly token?: string | undefined;
+  /** The client's certificate, which an etcd face requires. */
+  readonly identity?: KeyPair | undefined;
+}
+
+/** A certificate and its private key, in PEM. */
+interface KeyPair {
+  readonly cert: string;
+  readonly key: string;
 }
 
 interface Kubeconfig {
@@ -23,7 +31,7 @@ interface Kubeconfig {
   }[];
 }
 
-const parameters = ["ca", "token-file"];
+const parameters = new Set(["ca", "token-file", "cert", "key"]);
 
 /** The cluster name in the kubeconfig that `engenho serve` writes. */
 const clusterName = "engenho";
@@ -38,18 +46,24 @@ export async function credentialsFor(
 ): Promise<Credentials> {
   if (url.username !== "" || url.password !== "")
     throw invalid("a server URL cannot contain a user or password: use ?token-file=FILE");
-  if ([...url.searchParams.keys()].some((name) => !parameters.includes(name)))
-    throw invalid(`unknown parameter in the server URL: use ${parameters.join(" or ")}`);
+  if ([...url.searchParams.keys()].some((name) => !parameters.has(name)))
+    throw invalid(
+      `unknown parameter in the server URL: use ca or token-file, or for an etcd face cert and key`,
+    );
   const caFile = url.searchParams.get("ca");
   const tokenFile = url.searchParams.get("token-file");
+  const certFile = url.searchParams.get("cert");
+  const keyFile = url.searchParams.get("key");
   if (url.protocol === "http:") {
-    if (caFile === null && tokenFile === null) return {};
-    throw invalid("ca and token-file require an https:// URL");
+    if (url.searchParams.size === 0) return {};
+    throw invalid("cert, key, ca and token-file require an https:// URL");
   }
+  if (!certFile !== !keyFile) throw invalid("cert and key must be given together");
   const saved = await fromKubeconfigs(url.origin, environment["KUBECONFIG"] ?? "");
   return {
     ca: caFile === null ? saved.ca : await readCertificate("ca", caFile),
     token: tokenFile === null ? saved.token : await readToken(tokenFile),
+    identity: certFile && keyFile ? await readKeyPair("", certFile, keyFile) : undefined,
   };
 }
 
@@ -67,6 +81,36 @@ export async function readCertificate(setting: string, file: string): Promise<st
     const problem = text.includes("PRIVATE KEY-----")
       ? "contains a private key, not a certificate"
       : "is not a certificate in PEM format";
+    throw new BackendError("invalid_manifest", `${setting}: ${file} ${problem}`, { cause });
+  }
+}
+
+/**
+ * OpenSSL's own errors name neither the setting nor the file.
+ *
+ * @param prefix What precedes `cert` and `key` in the names of the two settings.
+ */
+export async function readKeyPair(
+  prefix: string,
+  certFile: string,
+  keyFile: string,
+): Promise<KeyPair> {
+  const cert = await readCertificate(`${prefix}cert`, certFile);
+  const key = await readText(keyFile);
+  if (new X509Certificate(cert).checkPrivateKey(parseKey(`${prefix}key`, keyFile, key)))
+    return { cert, key };
+  const reason = `${prefix}key: ${keyFile} is not the key of the certificate in ${certFile}`;
+  throw new BackendError("invalid_manifest", reason);
+}
+
+function parseKey(setting: string, file: string, text: string): KeyObject {
+  try {
+    // An explicit passphrase stops OpenSSL from prompting for one.
+    return createPrivateKey({ key: text, passphrase: "" });
+  } catch (cause) {
+    const problem = text.includes("ENCRYPTED")
+      ? "is encrypted: remove its passphrase"
+      : "is not a private key in PEM format";
     throw new BackendError("invalid_manifest", `${setting}: ${file} ${problem}`, { cause });
   }
 }

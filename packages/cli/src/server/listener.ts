@@ -1,12 +1,11 @@
 /** Where and how a Kubernetes face listens. Flags and cluster files use the same setting names. */
 
-import { createPrivateKey, type KeyObject, randomBytes, X509Certificate } from "node:crypto";
+import { randomBytes } from "node:crypto";
 import { hostname } from "node:os";
 import type { KubeFaceOptions } from "@engenho/kube-face";
-import { BackendError, parameter } from "@engenho/sdk";
+import { parameter } from "@engenho/sdk";
 import { UsageError } from "../command.ts";
-import { readText } from "../files/read-input.ts";
-import { readCertificate, readToken } from "./credentials.ts";
+import { readKeyPair, readToken } from "./credentials.ts";
 import { selfSignedCertificate } from "./self-signed-certificate.ts";
 
 /** The settings that have a value. */
@@ -99,23 +98,6 @@ function certificateHosts(host: string | undefined): readonly string[] {
   return [...new Set([host, hostname(), ...loopbackHosts])];
 }
 
-/** OpenSSL's own errors name neither the setting nor the file. */
-export async function readTls(certFile: string, keyFile: string): Promise<Tls> {
-  const cert = await readCertificate("tls-cert", certFile);
-  const key = await readText(keyFile);
-  if (new X509Certificate(cert).checkPrivateKey(parseKey(keyFile, key))) return { cert, key };
-  const reason = `tls-key: ${keyFile} is not the key of the certificate in ${certFile}`;
-  throw new BackendError("invalid_manifest", reason);
-}
-
-function parseKey(file: string, text: string): KeyObject {
-  try {
-    // An explicit passphrase stops OpenSSL from prompting for one.
-    return createPrivateKey({ key: text, passphrase: "" });
-  } catch (cause) {
-    const problem = text.includes("ENCRYPTED")
-      ? "is encrypted: remove its passphrase"
-      : "is not a private key in PEM format";
-    throw new BackendError("invalid_manifest", `tls-key: ${file} ${problem}`, { cause });
-  }
+export function readTls(certFile: string, keyFile: string): Promise<Tls> {
+  return readKeyPair("tls-", certFile, keyFile);
 }

@@ -8,6 +8,12 @@ interface Description {
   readonly capabilities: Capabilities;
   readonly diagnostics: Diagnostics;
   readonly hasLive: boolean;
+  /** The simulated API leaves it out. */
+  readonly protocol?: string;
+}
+
+interface ServedStore extends StoreReader {
+  readonly isEtcdFace: boolean;
 }
 
 interface Status {
@@ -16,7 +22,7 @@ interface Status {
 }
 
 /** @throws BackendError `unsupported` if the server does not have these routes. */
-export async function readServedStore(fetch: KubeApi["fetch"]): Promise<StoreReader> {
+export async function readServedStore(fetch: KubeApi["fetch"]): Promise<ServedStore> {
   const get = async (route: string): Promise<Buffer> => {
     const response = await fetch(`/engenho/v1/${route}`);
     const body = await response.arrayBuffer().catch((cause: unknown) => {
@@ -41,12 +47,21 @@ export async function readServedStore(fetch: KubeApi["fetch"]): Promise<StoreRea
     return JSON.parse((await get(`live?${query.toString()}`)).toString()) as Readiness;
   };
   return {
+    isEtcdFace: description.protocol === "etcd",
+    serverProblem: () => readinessProblem(fetch),
     capabilities: description.capabilities,
     diagnostics: () => description.diagnostics,
     snapshot: () => get("snapshot"),
     ...(description.hasLive && { live }),
     [Symbol.asyncDispose]: async () => {},
   };
+}
+
+async function readinessProblem(fetch: KubeApi["fetch"]): Promise<string | undefined> {
+  const response = await fetch("/readyz");
+  const [, failedCheck] = /^\[-\](.*)$/m.exec(await response.text()) ?? [];
+  if (response.ok) return undefined;
+  return `the server is not ready (${failedCheck ?? `/readyz answered with HTTP ${response.status}`})`;
 }
 
 function parseJson(body: Buffer): unknown {

@@ -16,6 +16,8 @@ export type Readiness = Pick<LiveState, "ready" | "reason">;
 export interface StoreReader
   extends Pick<StoreBackend, "capabilities" | "diagnostics" | "snapshot">, AsyncDisposable {
   live?(ref: ResourceRef): Promise<Readiness>;
+  /** For a served store: why the server's `/readyz` fails, or undefined if it succeeds. */
+  serverProblem?(): Promise<string | undefined>;
 }
 
 /**
@@ -37,7 +39,7 @@ export async function readinessOf(
  */
 export function diagnosticLines(
   diagnostics: Diagnostics,
-  field: "routeProblems" | "skippedKinds" | "unreadable" | "warnings",
+  field: "problems" | "routeProblems" | "skippedKinds" | "unreadable" | "warnings",
 ): readonly string[] {
   const lines = diagnostics[field];
   return Array.isArray(lines) ? lines.map(String) : [];

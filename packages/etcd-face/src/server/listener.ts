@@ -8,16 +8,16 @@ import type { EtcdFaceTls } from "../etcd-face-options.ts";
 import { streamWindowBytes } from "./grpc-calls.ts";
 
 /** A plain HTTP response. */
-interface Page {
+export interface Page {
   readonly code: number;
   readonly contentType: string;
-  readonly body: string;
+  readonly body: string | Uint8Array;
 }
 
 export interface Handlers {
   readonly onCall: (stream: ServerHttp2Stream, path: string) => void;
   /** Returns undefined for an unknown path. */
-  readonly onPage: (path: string) => Promise<Page> | undefined;
+  readonly onPage: (path: string, host: string) => Promise<Page> | undefined;
 }
 
 /** kube-apiserver opens a connection for each resource, including each custom one. */
@@ -73,8 +73,8 @@ export class Listener {
   }
 
   serve({ onCall, onPage }: Handlers): void {
-    const pageAt = (url = ""): Promise<Page> =>
-      onPage(url.split("?", 1)[0] ?? "") ?? Promise.resolve(notFound);
+    const pageAt = (url = "", host = ""): Promise<Page> =>
+      onPage(url.split("?", 1)[0] ?? "", host) ?? Promise.resolve(notFound);
     const http2 = createHttp2Server(http2Options);
     http2.on("session", (session) => {
       session.on("error", ignore).setLocalWindowSize(16 * streamWindowBytes);
@@ -85,7 +85,7 @@ export class Listener {
         onCall(stream, headers[":path"] ?? "");
         return;
       }
-      void pageAt(headers[":path"]).then(({ code, contentType, body }) => {
+      void pageAt(headers[":path"], headers[":authority"]).then(({ code, contentType, body }) => {
         if (stream.destroyed || stream.closed) return;
         stream.respond({ ":status": code, "content-type": contentType });
         if (stream.writable) stream.end(body);
@@ -93,7 +93,7 @@ export class Listener {
     });
     // An import of node:http would also load Node's WebSocket client, which takes 10 MB.
     const http1 = process.getBuiltinModule("node:http").createServer((request, response) => {
-      void pageAt(request.url).then(({ code, contentType, body }) => {
+      void pageAt(request.url, request.headers.host).then(({ code, contentType, body }) => {
         response.writeHead(code, { "content-type": contentType, connection: "close" }).end(body);
       });
     });
