@@ -29,9 +29,9 @@ describe("isolation", () => {
     await runAll([requirement("T-1", () => {}), another, failing], subject);
 
     const directories = contexts.map(({ directory }) => directory);
-    // One to read the capabilities, one per requirement, and one for openAnother.
-    expect(new Set(directories).size).toBe(5);
-    expect(contents).toEqual([[], [], [], [], []]);
+    // One to read the capabilities, one per requirement, one for openAnother, and one repeat.
+    expect(new Set(directories).size).toBe(6);
+    expect(contents).toEqual([[], [], [], [], [], []]);
     expect(directories.filter((directory) => existsSync(directory))).toEqual([]);
   });
 

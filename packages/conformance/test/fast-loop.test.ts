@@ -60,7 +60,7 @@ describe("the schedule", () => {
     );
     const executor = { ...inProcessExecutor(resolveSettings({}), 1), splitsScenarios: true };
     const suite = [requirement("T-1", pass, { check })];
-    const report = await runSuiteOn(executor, [fakeSubject()], suite, {});
+    const report = await runSuiteOn(executor, [fakeSubject()], suite, { repeatFailures: false });
     expect(ran).toEqual(expected);
     expect(report.subjects[0]?.requirements).toMatchObject([{ status }]);
   });

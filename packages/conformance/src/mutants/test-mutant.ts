@@ -138,6 +138,7 @@ async function runMutant(
     seed,
     timeoutMs,
     full: false,
+    repeatFailures: false,
     // A mutant's hang must count as a failure even on a slow machine.
     measureSlowness: () => undefined,
     observe: (event) => {

@@ -12,20 +12,38 @@ export interface ReplaySettings {
 
 /** The parts of a report that describe how the command was run. */
 export type Invocation = Pick<Report, "command" | "commandOptions" | "seed" | "full"> & {
-  readonly settings?: Pick<ReplaySettings, "scenarioSeconds">;
+  readonly settings?: Pick<ReplaySettings, "scenarioSeconds"> & { readonly workers?: number };
+  readonly selection?: Report["selection"];
 };
 
-/** The options that run one requirement again with the same random choices. */
+/**
+ * The options that run one requirement again with the same random choices. If it passed alone, they
+ * repeat the whole selection instead.
+ */
 export function replayOptions(
-  { id, life }: Pick<RequirementReport, "id" | "life">,
+  { id, life, passedAlone }: Pick<RequirementReport, "id" | "life" | "passedAlone">,
   { seed, full, scenarioSeconds }: ReplaySettings,
+  wholeRun: readonly string[] = [],
 ): string {
+  const options = passedAlone === true ? [...wholeRun] : [`--filter ${shellQuote(id)}`];
   // Node's argument parser accepts a negative value only after an equals sign.
-  const options = [`--filter ${shellQuote(id)}`, seed < 0 ? `--seed=${seed}` : `--seed ${seed}`];
+  options.push(seed < 0 ? `--seed=${seed}` : `--seed ${seed}`);
   if (full) options.push("--full");
   if (scenarioSeconds !== undefined) options.push(`--scenario-seconds ${scenarioSeconds}`);
-  if (life !== undefined) options.push(`--scenario ${life}`);
+  if (life !== undefined && passedAlone !== true) options.push(`--scenario ${life}`);
   return options.join(" ");
+}
+
+/** The options that put the same checks side by side again. */
+function wholeRunOptions({ selection, settings }: Invocation): string[] {
+  const { profiles, filter, ids, skipped = [] } = selection ?? {};
+  const pattern = ids === undefined ? filter : `/^(${ids.join("|")})$/`;
+  return [
+    ...(profiles ?? []).map((profile) => `--profile ${profile}`),
+    ...(typeof pattern === "string" ? [`--filter ${shellQuote(pattern)}`] : []),
+    ...skipped.map((id) => `--skip ${shellQuote(id)}`),
+    ...(settings?.workers === undefined ? [] : [`--workers ${settings.workers}`]),
+  ];
 }
 
 /**
@@ -37,10 +55,11 @@ export function replayOptions(
  * // npx conformance ./my-backend.ts --filter CORE-044 --seed 7
  */
 export function replayCommand(
-  { command, commandOptions = [], seed, full, settings }: Invocation,
+  invocation: Invocation,
   subjects: readonly Pick<SubjectReport, "module" | "address" | "program" | "requirements">[],
   id: string,
 ): string | undefined {
+  const { command, commandOptions = [], seed, full, settings } = invocation;
   const targets = subjects.flatMap(
     ({ module, address, program }) => module ?? address ?? program ?? [],
   );
@@ -48,6 +67,10 @@ export function replayCommand(
   const [only] = subjects.length === 1 ? subjects : [];
   const result = only?.requirements.find((each) => each.id === id) ?? { id };
   const words = [...targets, ...commandOptions].map(shellQuote);
-  const options = replayOptions(result, { seed, full, scenarioSeconds: settings?.scenarioSeconds });
+  const options = replayOptions(
+    result,
+    { seed, full, scenarioSeconds: settings?.scenarioSeconds },
+    wholeRunOptions(invocation),
+  );
   return `${command} ${words.join(" ")} ${options}`;
 }

@@ -44,6 +44,8 @@ export interface RequirementReport {
   readonly notApplicable?: true;
   /** The kind of the first problem, if the check failed. */
   readonly failureKind?: FailureKind;
+  /** Set if the check failed, and passed when it was repeated alone. The failure still counts. */
+  readonly passedAlone?: true;
   /** Remarks, for example that a time limit cut the check short. */
   readonly notes?: readonly string[];
   /** Milliseconds spent opening the store and running the check. */

@@ -5,11 +5,19 @@ import type { RequirementReport } from "./report.ts";
 /** In a trace of more steps, those without a relevant call are left out. */
 const manySteps = 30;
 
+const passedAloneRemark =
+  "(passed when repeated alone: the likely cause is a race, or interference between stores, such as a key, channel or lock without the store's name)";
+
+/** The steps and calls of a failure, and the result of repeating it. */
+export function traceLines(result: RequirementReport): string[] {
+  return [...(result.passedAlone === true ? [passedAloneRemark] : []), ...stepLines(result)];
+}
+
 /**
  * Numbers the steps, and indents each step's calls below it. A line in parentheses is a remark,
  * not a step, and gets no number.
  */
-export function traceLines({ story = [], calls = [] }: RequirementReport): string[] {
+function stepLines({ story = [], calls = [] }: RequirementReport): string[] {
   // A scenario that timed out has calls in several steps, but no story.
   if (story.length === 0) return calls.map(({ text }) => text);
   const byStep = Map.groupBy(calls, ({ step }) => step);

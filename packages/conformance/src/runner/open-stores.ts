@@ -55,6 +55,7 @@ export class OpenStores {
       calls,
       track: (store, hook, open) => {
         const opening = this.#track(store, hook, open).finally(() => this.#opening.delete(opening));
+        opening.catch(calls.watchForStarvation());
         this.#opening.add(opening);
         return opening;
       },

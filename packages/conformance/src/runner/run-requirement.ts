@@ -6,50 +6,27 @@ import type { Requirement } from "../requirements/requirement.ts";
 import { CallLog } from "./timing/call-log.ts";
 import type { CheckContext, Instance } from "./check-context.ts";
 import type { CheckSettings } from "./check-settings.ts";
-import {
-  formatDuration,
-  mostProgress,
-  settleUnlessIdle,
-  timedOut,
-  waitUntil,
-} from "./timing/deadline.ts";
+import { formatDuration, mostProgress, settleUnlessIdle, timedOut } from "./timing/deadline.ts";
 import { deriveSeed } from "./derive-seed.ts";
 import { causeChain, errorDetails, errorLine } from "./results/error-line.ts";
 import { Findings } from "./results/findings.ts";
-import { forgetHandles, leakedHandles } from "./leaks/handle-tracker.ts";
+import { forgetHandles } from "./leaks/handle-tracker.ts";
 import { excerpt } from "./history/excerpt.ts";
 import { historyLines } from "./history/history-lines.ts";
 import { lowFileLimit } from "./leaks/open-files.ts";
 import { OpenStores } from "./open-stores.ts";
-import {
-  applyKnownFailures,
-  describeRequirement,
-  notRun,
-  type RequirementOutcome,
-} from "./results/outcome.ts";
+import { describeRequirement, notRun, type RequirementOutcome } from "./results/outcome.ts";
 import type { PreparedSubject } from "./subject/prepare-subject.ts";
 import { createScope, type RequirementScope, runInScope } from "./leaks/requirement-scope.ts";
 import { NotApplicableSignal, SkipSignal } from "./results/skip-signal.ts";
 import { grantedHandles, handleLimit } from "./admission.ts";
 import { hasOwnStores } from "./own-stores.ts";
-
-/** How long the operating system gets to release closed handles before they count as leaks. */
-const leakGraceMs = 250;
+import { findLeaks } from "./leaks/find-leaks.ts";
 
 /** How long each `close` and `cleanup` may hang after a run is stopped. */
 const cancelTimeoutMs = 10_000;
 
 const cancelled: unique symbol = Symbol("cancelled");
-
-/** Like {@link checkRequirement}, and applies the subject's `knownFailures`. */
-export async function runRequirement(
-  prepared: PreparedSubject,
-  requirement: Requirement,
-  settings: CheckSettings,
-): Promise<RequirementOutcome> {
-  const outcome = await checkRequirement(prepared, requirement, settings);
-  return applyKnownFailures(outcome, prepared.subject);
-}
 
 /**
  * Runs the check, then closes and removes its stores, also if the signal aborts. Never rejects
@@ -119,7 +96,7 @@ export async function checkRequirement(
     findings.add("close", closing.problems);
   }
   // A check that timed out may still be running, so its handles are not leaks.
-  if (ending !== timedOut) await findLeaks(scope, stores, findings);
+  if (ending !== timedOut) findings.add("leak", await findLeaks(scope, () => stores.openFiles()));
   findStrayErrors(scope, findings);
   scope.ended = true;
   forgetHandles(scope);
@@ -137,7 +114,12 @@ export async function checkRequirement(
     ...(findings.notes.size > 0 && { notes: [...findings.notes] }),
   };
   const details = findings.details.length === 0 ? undefined : findings.details.join("\n");
-  return { report, details, failures: findings.kinds };
+  return {
+    report,
+    details,
+    failures: findings.kinds,
+    starvedMs: findings.starvedMs(calls.starved),
+  };
 }
 
 /**
@@ -251,20 +233,6 @@ function createContext(
   };
   // Checks copy their context, which reads every enumerable member.
   return Object.defineProperty(context, "backend", { enumerable: first !== undefined });
-}
-
-async function findLeaks(
-  scope: RequirementScope,
-  stores: OpenStores,
-  findings: Findings,
-): Promise<void> {
-  const leaks = (): string[] => [
-    ...leakedHandles(scope),
-    ...stores.openFiles().map((path) => `the open file ${path}`),
-  ];
-  await waitUntil(() => leaks().length === 0, leakGraceMs);
-  const lines = leaks().map((leak) => `leaked ${leak}: still there after close()`);
-  findings.add("leak", lines);
 }
 
 function findStrayErrors(scope: RequirementScope, findings: Findings): void {

@@ -1,19 +1,15 @@
 /** Runs the selected requirements against one subject, several at a time. */
 
 import { summarizeProfiles } from "../report/summarize-profiles.ts";
-import { failsRun } from "../report/provisional.ts";
-import type { RequirementReport, SubjectReport } from "../report/report.ts";
+import type { SubjectReport } from "../report/report.ts";
 import { whyNotApplicable } from "../requirements/applicability.ts";
 import type { Requirement } from "../requirements/requirement.ts";
-import type { LifeSettings } from "./check-settings.ts";
 import { waitUntil } from "./timing/deadline.ts";
-import type { Executor } from "./executor.ts";
-import { Admission, handleLimit } from "./admission.ts";
 import { missingHooks } from "./subject/missing-hooks.ts";
 import { openFileGaps } from "./leaks/open-files.ts";
-import { applyKnownFailures, combine, notRun, type RequirementOutcome } from "./results/outcome.ts";
+import type { RequirementOutcome } from "./results/outcome.ts";
 import type { PreparedSubject } from "./subject/prepare-subject.ts";
-import { schedule, type Task } from "./schedule.ts";
+import { runTasks, type TaskRun } from "./run-tasks.ts";
 
 /** A progress event of a run. */
 export type RunEvent =
@@ -46,20 +42,11 @@ export type RunEvent =
       readonly report: SubjectReport;
     };
 
-export interface SubjectRun {
+export interface SubjectRun extends TaskRun {
   /** The selected requirements, including those that do not apply. */
   readonly selected: readonly Requirement[];
   /** The whole suite, which `knownFailures` may name. */
   readonly suite: readonly Requirement[];
-  readonly lives: LifeSettings;
-  readonly maxHandles: number | undefined;
-  readonly executor: Executor;
-  /** Stops the run. Requirements that have not finished are reported as not run. */
-  readonly signal: AbortSignal;
-  /** Whether the run stops at its first failure. */
-  readonly bail: boolean;
-  /** Called for each failure that makes the subject not conformant. */
-  readonly onFailure: () => void;
   readonly observe: (event: RunEvent) => void;
   /** Errors that belong to no requirement. The caller adds to it during the run. */
   readonly errors: string[];
@@ -110,7 +97,9 @@ export async function runSubject(
     notApplicable: selected.length - chosen.length,
     ...(unmet.length > 0 && { notApplicableReasons: Object.fromEntries(unmet) }),
   });
-  const reports = await runTasks(prepared, chosen, run);
+  const reports = await runTasks(prepared, chosen, run, (outcome) =>
+    observe({ type: "requirement-end", subject: name, outcome }),
+  );
   // Give uncaught errors from the last requirement time to surface.
   await waitUntil(() => true, 0);
   errors.push(...run.executor.takeErrors());
@@ -138,48 +127,4 @@ export async function runSubject(
   };
   observe({ type: "subject-end", subject: name, report });
   return report;
-}
-
-/** The progress of one requirement, whose scenarios may be separate tasks. */
-interface Progress {
-  tasksLeft: number;
-  outcome: RequirementOutcome | undefined;
-  /** Aborted once the result is final, to cancel the remaining scenarios. */
-  readonly finished: AbortController;
-}
-
-async function runTasks(
-  prepared: PreparedSubject,
-  requirements: readonly Requirement[],
-  { executor, lives, maxHandles, bail, signal, observe, onFailure }: SubjectRun,
-): Promise<RequirementReport[]> {
-  const tasks = schedule(requirements, lives, { split: executor.splitsScenarios, bail });
-  const states = new Map<Requirement, Progress>();
-  for (const [requirement, own] of Map.groupBy(tasks, (task) => task.requirement)) {
-    const finished = new AbortController();
-    states.set(requirement, { tasksLeft: own.length, outcome: undefined, finished });
-  }
-
-  const runTask = async (task: Task): Promise<void> => {
-    const state = states.get(task.requirement) as Progress;
-    const cancel = AbortSignal.any([signal, state.finished.signal]);
-    const result = cancel.aborted
-      ? notRun(task.requirement)
-      : await executor.run(prepared, task, cancel);
-    if (state.finished.signal.aborted) return;
-    state.outcome = state.outcome === undefined ? result : combine(state.outcome, result);
-    state.tasksLeft--;
-    if (state.tasksLeft > 0 && result.report.status !== "failed") return;
-
-    state.finished.abort();
-    const outcome = applyKnownFailures(state.outcome, prepared.subject);
-    state.outcome = outcome;
-    if (outcome.report.notRun === true) return;
-    observe({ type: "requirement-end", subject: prepared.subject.name, outcome });
-    if (failsRun(outcome.report)) onFailure();
-  };
-  const handles = handleLimit(prepared.subject, maxHandles);
-  const admission = new Admission({ checks: executor.concurrency, handles });
-  await Promise.all(tasks.map((task) => admission.run(task.requirement, () => runTask(task))));
-  return requirements.map((each) => (states.get(each)?.outcome ?? notRun(each)).report);
 }

@@ -24,6 +24,8 @@ export interface RunOptions extends Selection, CheckOptions {
   readonly observe?: ((event: RunEvent) => void) | undefined;
   /** Stop at the first failure that makes a subject not conformant. */
   readonly bail?: boolean | undefined;
+  /** Repeat failures alone at the end, and set `passedAlone` if they then pass. Default: true. */
+  readonly repeatFailures?: boolean | undefined;
   /** Stops the run. The report then has the results so far, and marks the rest as not run. */
   readonly signal?: AbortSignal | undefined;
 }
@@ -60,7 +62,6 @@ export async function runSuiteOn(
   const selected = selectRequirements(suite, options);
   refuseSameNames(subjects);
   const bail = new AbortController();
-  const signal = AbortSignal.any([bail.signal, ...(options.signal ? [options.signal] : [])]);
 
   let currentErrors: string[] = [];
   const stopCapturing = captureStrayErrors((error, scope) => {
@@ -82,12 +83,11 @@ export async function runSuiteOn(
       const report = await runSubject(prepared, {
         selected,
         suite,
-        lives: settings.lives,
-        maxHandles: settings.maxHandles,
+        settings,
         executor,
-        bail: options.bail === true,
-        signal,
-        onFailure: () => (options.bail === true ? bail.abort() : undefined),
+        signal: options.signal ?? new AbortController().signal,
+        bail: options.bail === true ? bail : undefined,
+        repeatsFailures: options.repeatFailures ?? true,
         observe: options.observe ?? (() => {}),
         errors,
       });

@@ -17,12 +17,14 @@ import {
 } from "../runner/check-settings.ts";
 import { trackHandles } from "../runner/leaks/handle-tracker.ts";
 import { prepareSubject } from "../runner/subject/prepare-subject.ts";
-import { runRequirement } from "../runner/run-requirement.ts";
+import { checkRequirement } from "../runner/run-requirement.ts";
 import { applicable, staleKnownFailures } from "../runner/run-subject.ts";
 import { profiles } from "../runner/select-requirements.ts";
 import { captureStrayErrors } from "../runner/leaks/stray-errors.ts";
 import type { Subject } from "../runner/subject/subject.ts";
 import { Admission, handleLimit } from "../runner/admission.ts";
+import { isDisturbed, Repeats } from "../runner/repeats.ts";
+import { applyKnownFailures, type RequirementOutcome } from "../runner/results/outcome.ts";
 
 /** The options of {@link conformance}. All have defaults. */
 export interface ConformanceOptions extends CheckOptions {
@@ -52,6 +54,20 @@ export function conformance(subject: Subject, options: ConformanceOptions = {}):
       checks: requirements.length,
       handles: handleLimit(subject, settings.maxHandles),
     });
+    const repeats = new Repeats(settings.timeoutMs);
+    const run = async (requirement: Requirement): Promise<RequirementOutcome> => {
+      const check = (): Promise<RequirementOutcome> =>
+        checkRequirement(prepared, requirement, settings);
+      const first = await admission.run(requirement, check);
+      const known = applyKnownFailures(first, subject);
+      const hasFailed = first.report.status === "failed" && failsRun(known.report);
+      if (!hasFailed && !isDisturbed(first)) return known;
+      const alone: Requirement = { ...requirement, runsAlone: true };
+      return applyKnownFailures(
+        await admission.run(alone, () => repeats.judge(first, check)),
+        subject,
+      );
+    };
 
     beforeAll(() => {
       const stopTracking = trackHandles();
@@ -79,9 +95,7 @@ export function conformance(subject: Subject, options: ConformanceOptions = {}):
           const name = `${requirement.id} ${requirement.level} ${requirement.title}`;
           test(name, limits, async ({ skip, task }) => {
             refuseFakeTimers();
-            const { report, details } = await admission.run(requirement, () =>
-              runRequirement(prepared, requirement, settings),
-            );
+            const { report, details } = await run(requirement);
             if (failsRun(report)) throw failure(report, details, subject, settings);
             // Lets a JSON report tell these from tests that were skipped for a missing hook or
             // server.

@@ -2,10 +2,12 @@
 
 import { createHook } from "node:async_hooks";
 import { subscribe, unsubscribe } from "node:diagnostics_channel";
+import type { Agent, ClientRequest } from "node:http";
+import type { Socket } from "node:net";
 import { relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Worker } from "node:worker_threads";
-import { currentScope, type RequirementScope } from "./requirement-scope.ts";
+import { currentScope, type RequirementScope, type LiveHandle } from "./requirement-scope.ts";
 
 /** Types of asynchronous resources that Node destroys the moment they are closed. */
 const handleTypes: ReadonlyMap<string, string> = new Map([
@@ -39,6 +41,7 @@ const hook = createHook({
       what,
       origin: captureOrigin(timer ? timerFrames : mostFrames),
       ...timer,
+      ...((type === "TCPWRAP" || type === "PIPEWRAP") && { stream: resource }),
     });
     owners.set(asyncId, scope);
   },
@@ -60,6 +63,29 @@ function onWorker(message: unknown): void {
   });
 }
 
+/** The scope that last used each socket of an HTTP agent. */
+const borrowers = new WeakMap<Socket, RequirementScope | undefined>();
+
+// An agent may serve the whole process. Its socket belongs to the latest request, until it is idle.
+function onHttpRequest(message: unknown): void {
+  const { request } = message as { request: ClientRequest & { agent?: Partial<Agent> } };
+  const { agent } = request;
+  if (agent === undefined) return;
+  const scope = currentScope();
+  const origin = captureOrigin(timerFrames);
+  request.once("socket", (socket) => {
+    borrowers.get(socket)?.handles.delete(socket);
+    borrowers.set(socket, scope);
+    if (scope === undefined || scope.ended) return;
+    const isIdle = (): boolean =>
+      Object.values(agent.freeSockets ?? {})
+        .flat()
+        .includes(socket);
+    const isAlive = (): boolean => !socket.destroyed && !isIdle();
+    scope.handles.set(socket, { what: "an HTTP connection", origin, isAlive });
+  });
+}
+
 let users = 0;
 
 /** Records the handles of every scope until the returned function is called. */
@@ -68,6 +94,7 @@ export function trackHandles(): () => void {
     // Node creates these streams on first use. Do that now, so that they are not reported as leaks.
     void [process.stdout, process.stderr];
     hook.enable();
+    subscribe("http.client.request.created", onHttpRequest);
     subscribe("worker_threads", onWorker);
   }
   let released = false;
@@ -76,23 +103,32 @@ export function trackHandles(): () => void {
     released = true;
     if (--users > 0) return;
     hook.disable();
+    unsubscribe("http.client.request.created", onHttpRequest);
     unsubscribe("worker_threads", onWorker);
     owners.clear();
   };
 }
 
-/**
- * One line for each handle of a scope that is still alive: `a timer made at src/driver.ts:12:5`.
- */
-export function leakedHandles(scope: RequirementScope): string[] {
-  const lines: string[] = [];
+/** A handle that is alive although its stores are closed. */
+export interface LeftHandle {
+  readonly handle: LiveHandle;
+  /** For example `a timer made at src/driver.ts:12:5`. */
+  readonly description: string;
+  /** Whether a library's connection pool created it. */
+  readonly isPooled: boolean;
+}
+
+/** The handles of a scope that are still alive, except those that a backend cannot close. */
+export function leftHandles(scope: RequirementScope): LeftHandle[] {
+  const left: LeftHandle[] = [];
   for (const handle of scope.handles.values()) {
     if (handle.isAlive?.() === false) continue;
     const frames = stackFrames(handle.origin.stack ?? "");
     if (handle.what === "a timer" ? isRuntimeTimer(frames) : isRuntimePool(frames)) continue;
-    lines.push(handle.what + describeOrigin(frames));
+    const description = handle.what + describeOrigin(frames);
+    left.push({ handle, description, isPooled: frames.some(isLibraryPool) });
   }
-  return lines;
+  return left;
 }
 
 /** The pending timers of a scope, except those that Node or fast-check created. */
@@ -153,9 +189,15 @@ function isRuntimeTimer(frames: readonly string[]): boolean {
   );
 }
 
-/** A socket of the global `fetch`: Node pools it and gives no way to close it. */
+/** A socket of the global `fetch`, which cannot be closed, or one that `onHttpRequest` follows. */
 function isRuntimePool(frames: readonly string[]): boolean {
-  return frames.some((place) => place.startsWith("node:internal/deps/undici"));
+  return frames.some((place) => /^node:(?:internal\/deps\/undici|_http_agent)/.test(place));
+}
+
+/** Pools have no common interface, but nearly all say what they are in a package or file name. */
+function isLibraryPool(place: string): boolean {
+  const [, ...inPackages] = place.split("node_modules");
+  return /pool|undici/i.test(inPackages.at(-1) ?? "");
 }
 
 function displayPlace(place: string): string {

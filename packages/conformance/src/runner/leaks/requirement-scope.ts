@@ -10,7 +10,7 @@ import type { CallHistory } from "../history/call-history.ts";
 export type MeasureSlowness = (limitMs?: number) => string | undefined;
 
 /** A resource that stays alive until it is closed. */
-interface LiveHandle {
+export interface LiveHandle {
   /** For messages: `a timer`. */
   readonly what: string;
   /** The stack at creation. It is formatted only if the handle leaks. */
@@ -18,6 +18,8 @@ interface LiveHandle {
   /** For handles whose destruction Node does not report promptly. */
   readonly isAlive?: () => boolean;
   readonly timer?: NodeJS.Timeout;
+  /** Node's own object for a socket or pipe. */
+  readonly stream?: { readonly bytesWritten?: number };
 }
 
 /** The state of one running requirement, visible to all asynchronous work that it starts. */

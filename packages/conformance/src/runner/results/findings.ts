@@ -84,6 +84,14 @@ export class Findings {
     if (error instanceof ScenarioError) this.trace = { story: error.story, life: error.life };
   }
 
+  /** How long this process was blocked during the call whose error failed the check, if it was. */
+  starvedMs(starved: ReadonlyMap<Error, number>): number | undefined {
+    const [problem = ""] = this.problems;
+    const isQuoted = (error: Error): boolean =>
+      problem.includes(BackendError.is(error) ? error.reason : error.message);
+    return [...starved].find(([error]) => isQuoted(error))?.[1];
+  }
+
   /** The distinct problems on one line. */
   summary(): string {
     const distinct = [...new Set(this.problems)];

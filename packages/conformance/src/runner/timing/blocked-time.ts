@@ -14,7 +14,7 @@ let lastTick: number | undefined;
 let totalMs = 0;
 
 /** A counter of blocked milliseconds. Only differences have a meaning. */
-function blockedMs(): number {
+export function blockedMs(): number {
   if (lastTick === undefined) {
     lastTick = now();
     runOutsideScopes(() => setInterval(tick, tickMs).unref());

@@ -8,12 +8,14 @@ import {
   k8sYaml,
   type ResourceRef,
   type StoreBackend,
+  type ErrorCode,
 } from "@engenho/sdk";
 import { formatDuration } from "./deadline.ts";
 import { CallHistory, type StoreHistory } from "../history/call-history.ts";
 import type { HistoryEntry } from "../history/history-entry.ts";
 import { noteLastCall } from "./last-call.ts";
 import { noteProgress } from "../leaks/requirement-scope.ts";
+import { blockedMs } from "./blocked-time.ts";
 
 const verbs = [
   "apply",
@@ -42,6 +44,9 @@ export class CallLog {
   hasGivenUp = false;
   /** The errors of calls that the backend itself gave up on after a long wait. */
   readonly timeouts: Set<BackendError> = new Set();
+
+  /** Errors of calls and opens during most of which this process was blocked, with that time. */
+  readonly starved: Map<Error, number> = new Map();
 
   /** Every call with its arguments and result. */
   readonly history: CallHistory = new CallHistory();
@@ -90,6 +95,19 @@ export class CallLog {
     return `${callText(oldest)} has been pending for ${formatDuration(now - oldest.since)}`;
   }
 
+  /** Call it when a call begins, and give the call's result or error to the returned function. */
+  watchForStarvation(): (result: unknown) => void {
+    const started = performance.now();
+    const before = blockedMs();
+    return (result) => {
+      if (!(result instanceof Error)) return;
+      if (BackendError.is(result) && !timeoutCodes.includes(result.code)) return;
+      const lostMs = blockedMs() - before;
+      const leastMs = Math.max(shortestTimeoutMs, performance.now() - started) / 2;
+      if (lostMs >= leastMs) this.starved.set(result, lostMs);
+    };
+  }
+
   /** Describes the verb that took the most time, such as `700 calls of apply (43 ms each)`. */
   settled(): string | undefined {
     const [most] = [...this.#settled].toSorted(([, a], [, b]) => b.milliseconds - a.milliseconds);
@@ -114,7 +132,9 @@ export class CallLog {
     const call: Call = { verb, args, since: performance.now() };
     this.#pending.add(call);
     noteLastCall(verb);
+    const noteStarvation = this.watchForStarvation();
     const end = (result: unknown): void => {
+      noteStarvation(result);
       this.hasGivenUp ||= BackendError.is(result, "closed") && result.outcome === "unknown";
       if (isTimeout(result, call)) this.timeouts.add(result);
       this.#pending.delete(call);
@@ -138,6 +158,9 @@ export class CallLog {
 
 /** A call that fails sooner than this was refused; it did not run into a timeout. */
 const shortestTimeoutMs = 1_000;
+
+/** A client's timeout becomes `internal` unless the driver translates it. */
+const timeoutCodes: readonly ErrorCode[] = ["timeout", "unavailable", "internal"];
 
 /** The SDK reports a change stream that stays silent for `feedTimeoutMs` as `unavailable`. */
 function isTimeout(result: unknown, { since }: Call): result is BackendError {

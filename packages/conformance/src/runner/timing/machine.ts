@@ -11,6 +11,10 @@ const slowFactor = 2;
 /** No correct store needs longer for one result on an idle machine. */
 const ampleMs = 5_000;
 
+/** Load comes in bursts. Timeouts of one moment get one judgement, by its worst measurement. */
+const momentMs = 15_000;
+let worst = { at: -Infinity, took: 0 };
+
 /**
  * Spins for 100 ms of CPU time and compares that with the wall time that passed.
  *
@@ -23,7 +27,9 @@ export function measureSlowness(limitMs: number = 0): string | undefined {
     const { user, system } = process.threadCpuUsage(before);
     worked = (user + system) / 1_000;
   }
-  const took = performance.now() - started;
+  const latest = { at: started, took: performance.now() - started };
+  if (latest.took > worst.took || Math.abs(latest.at - worst.at) > momentMs) worst = latest;
+  const { took } = worst;
   if (took < Math.max(slowFactor, limitMs / ampleMs) * workMs) return undefined;
   return `the machine is slow: it took ${formatDuration(took)} for ${formatDuration(workMs)} of work`;
 }

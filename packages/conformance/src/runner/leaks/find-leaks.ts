@@ -1,0 +1,75 @@
+/** Tells leaks from the handles that a client library ends by itself soon after `close`. */
+
+import { setTimeout as sleep } from "node:timers/promises";
+import { unblockedNow } from "../timing/blocked-time.ts";
+import { waitUntil } from "../timing/deadline.ts";
+import { type LeftHandle, leftHandles } from "./handle-tracker.ts";
+import { type LiveHandle, type RequirementScope, runOutsideScopes } from "./requirement-scope.ts";
+
+/** How long the operating system gets to release closed handles. */
+const releaseMs = 250;
+
+/** The longest timer that may run out after `close`, such as a client's limit on shutting down. */
+const shortTimerMs = 5_000;
+
+/** How long a pool may keep an idle connection. This is the default of `pg`. */
+const idlePoolMs = 10_000;
+
+/** A shutdown may have a few stages. More timers than this renew one another. */
+const mostLaterTimers = 2;
+
+const pollMs = 50;
+
+/** Returns one line for each leak of a scope whose stores are closed. */
+export async function findLeaks(
+  scope: RequirementScope,
+  openFiles: () => readonly string[],
+): Promise<string[]> {
+  const written = new Map<LiveHandle, number | undefined>();
+  // Nothing of this scope writes any more, so the pool has lent such a socket to another check.
+  const isLent = ({ handle, isPooled }: LeftHandle): boolean =>
+    isPooled && written.has(handle) && written.get(handle) !== handle.stream?.bytesWritten;
+  const left = (): LeftHandle[] => leftHandles(scope).filter((each) => !isLent(each));
+  const leaks = (): string[] => [
+    ...left().map(({ description }) => description),
+    ...openFiles().map((path) => `the open file ${path}`),
+  ];
+  let found: string[] = [];
+  const waitForRelease = (): Promise<void> =>
+    waitUntil(() => (found = leaks()).length === 0, releaseMs);
+
+  await waitForRelease();
+  if (left().some((each) => allowanceMs(each) > 0)) {
+    for (const { handle } of left()) written.set(handle, handle.stream?.bytesWritten);
+    if (await runOut(left)) await waitForRelease();
+    else found = leaks();
+  }
+  return found.map((leak) => `leaked ${leak}: still there after close()`);
+}
+
+/** Waits for the handles that may end by themselves. Returns whether they did. */
+async function runOut(left: () => readonly LeftHandle[]): Promise<boolean> {
+  const deadlines = new Map<LiveHandle, number>();
+  const most = left().length + mostLaterTimers;
+  // A polling loop has no timer while it waits for a reply, so one quiet moment proves nothing.
+  for (let quietMs = 0; quietMs < releaseMs; quietMs += pollMs) {
+    for (const each of left().filter((one) => allowanceMs(one) > 0)) {
+      const deadline = deadlines.get(each.handle) ?? unblockedNow() + allowanceMs(each);
+      deadlines.set(each.handle, deadline);
+      if (unblockedNow() > deadline || deadlines.size > most) return false;
+      quietMs = 0;
+    }
+    await runOutsideScopes(() => sleep(pollMs));
+  }
+  return true;
+}
+
+/** How long a handle may still take to end. It is 0 if nothing suggests that it will. */
+function allowanceMs({ handle: { timer, stream }, isPooled }: LeftHandle): number {
+  const slackMs = 1_000;
+  if (timer === undefined) return isPooled && stream !== undefined ? idlePoolMs + slackMs : 0;
+  // Node has no public way to read a timer's delay, or whether it repeats.
+  const delayMs = Number(Reflect.get(timer, "_idleTimeout"));
+  const isInterval = typeof Reflect.get(timer, "_repeat") === "number";
+  return !isInterval && delayMs <= (isPooled ? idlePoolMs : shortTimerMs) ? delayMs + slackMs : 0;
+}
