@@ -101,7 +101,7 @@ export class CallLog {
     const before = blockedMs();
     return (result) => {
       if (!(result instanceof Error)) return;
-      if (BackendError.is(result) && !timeoutCodes.includes(result.code)) return;
+      if (BackendError.is(result) && !timeoutCodes.has(result.code)) return;
       const lostMs = blockedMs() - before;
       const leastMs = Math.max(shortestTimeoutMs, performance.now() - started) / 2;
       if (lostMs >= leastMs) this.starved.set(result, lostMs);
@@ -160,7 +160,7 @@ export class CallLog {
 const shortestTimeoutMs = 1_000;
 
 /** A client's timeout becomes `internal` unless the driver translates it. */
-const timeoutCodes: readonly ErrorCode[] = ["timeout", "unavailable", "internal"];
+const timeoutCodes: ReadonlySet<ErrorCode> = new Set(["timeout", "unavailable", "internal"]);
 
 /** The SDK reports a change stream that stays silent for `feedTimeoutMs` as `unavailable`. */
 function isTimeout(result: unknown, { since }: Call): result is BackendError {
