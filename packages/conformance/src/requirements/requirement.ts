@@ -39,7 +39,7 @@ export interface Requirement {
    */
   readonly isBroad?: true;
   /**
-   * The most handles and running hooks that the check has at once, which the runner reserves for it.
+   * The most handles and running hooks that the check has at once. The runner reserves them.
    * Above 6, it must make do with `context.handles`. Default: 2, or 3 for a stress requirement.
    */
   readonly handles?: number;
