@@ -5,9 +5,6 @@ import { statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import type { Job, Verdict } from "./verdict.ts";
 
-/** Only a mutant that blocks its process takes this long. */
-const jobTimeoutMs = 120_000;
-
 /**
  * A tmpfs on Linux. Each mutant gets about a thousand store directories, and on a disk they take a
  * third of the time.
@@ -60,15 +57,10 @@ async function ask(
   const { promise, resolve } = Promise.withResolvers<Verdict | string>();
   const onExit = (code: number | null, signal: string | null): void =>
     resolve(`its process ended with ${signal ?? code}`);
-  const timer = setTimeout(() => {
-    worker.kill("SIGKILL");
-    resolve(`its process did not answer within ${jobTimeoutMs / 1_000} s`);
-  }, jobTimeoutMs);
   worker.once("message", resolve);
   worker.once("exit", onExit);
   worker.send(job);
   const answer = await promise;
-  clearTimeout(timer);
   worker.off("message", resolve);
   worker.off("exit", onExit);
   if (typeof answer !== "string") return { verdict: answer, isOver: false };

@@ -7,6 +7,10 @@ import {
   soundSubjects,
 } from "../../packages/conformance/src/mutants/index.ts";
 import type { Job, Verdict } from "./verdict.ts";
+import { startWatchdog } from "../../packages/conformance/src/runner/timing/watchdog.ts";
+
+// A limit on a whole job would also stop those that are only waiting for timeouts or for the CPU.
+startWatchdog(12_000);
 
 process.on("message", (job: Job) => {
   const result = job.type === "mutant" ? testMutant(job) : testCorrectSubject(job);

@@ -25,7 +25,7 @@ export interface MutantOptions {
   readonly timeoutMs?: number | undefined;
   /**
    * `named` runs only the requirements in `breaks`, so it cannot tell whether the mutant fails
-   * others. Default: `whole`.
+   * others. `whole` adds all that are not stress requirements. Default: `whole`.
    */
   readonly extent?: "named" | "whole" | undefined;
 }
@@ -71,7 +71,10 @@ export async function judgeMutant(
   const started = performance.now();
   const { breaks, mayFail = [] } = mutant;
   const isWhole = options.extent !== "named";
-  const run = await runMutant(mutant, isWhole ? suite : only(suite, breaks), options);
+  // Any bug may fail a stress requirement, so the others would take most of the time for nothing.
+  const isWanted = ({ id, isBroad }: Requirement): boolean =>
+    breaks.includes(id) || (isWhole && isBroad !== true);
+  const run = await runMutant(mutant, suite.filter(isWanted), options);
   const faults = run.report.errors.map((error) => `outside any requirement: ${error}`);
   const kills: MutantFailure[] = [];
   for (const id of breaks) {

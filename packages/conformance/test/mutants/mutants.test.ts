@@ -1,10 +1,9 @@
-/** A sample of the mutants is killed, and every requirement is named by some mutant. */
+/** Every mutant is killed, and every requirement is named by some mutant. */
 
 import { requirements } from "../../src/index.ts";
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { judgeMutant, mutants, soundSubjects } from "../../src/mutants/index.ts";
-import { longScenarioMutants } from "../../src/mutants/cross-profile/long-scenarios.ts";
 import { shortcomings } from "./shortcomings.ts";
 
 const ids = new Set(requirements.map(({ id }) => id));
@@ -30,21 +29,18 @@ test("every requirement is named by some mutant", () => {
 
 // Running every mutant against the whole suite takes minutes, so that is left to `npm run mutants`.
 const seed = Number(process.env["SEED"]);
-const mostMutants = 10;
 
 describe(`chosen by seed ${seed}`, () => {
   test.each(chosen(soundSubjects, 1))("the correct subject $name passes", async (subject) => {
     expect(await shortcomings(subject, requirements)).toEqual([]);
   });
+});
 
-  test.each([...new Set([...chosen(longScenarioMutants, 1), ...chosen(mutants, mostMutants)])])(
-    "a backend that $title is found ($id)",
-    async (mutant) => {
-      const { faults, kills } = await judgeMutant(mutant, requirements, { extent: "named" });
-      expect(faults).toEqual([]);
-      expect(kills.map(({ id }) => id)).toEqual(mutant.breaks);
-    },
-  );
+// Concurrent, because most of the time goes into waiting for events that a mutant never delivers.
+test.concurrent.for(mutants)("a backend that $title is found ($id)", async (mutant) => {
+  const { faults, kills } = await judgeMutant(mutant, requirements, { extent: "named" });
+  expect(faults).toEqual([]);
+  expect(kills.map(({ id }) => id)).toEqual(mutant.breaks);
 });
 
 function chosen<T>(all: readonly T[], count: number): readonly T[] {
