@@ -132,8 +132,12 @@ begin_run() {
     cp "$state/$name.run" "$state/$name.previous-run"
     [[ ! -e $state/$name.message ]] || mv -f "$state/$name.message" "$state/$name.previous-message"
   fi
-  [[ ! -e $state/$name.new-image ]] || rm -f "$state/$name.backoff"
-  rm -f "$state/$name".{readiness,started,probe-failure,pid,interrupted,new-image,termination-log}
+  rm -f "$state/$name".{readiness,started,probe-failure,pid,interrupted,may-restart,termination-log}
+  # The store writes this mark before it asks for a restart, which may therefore still be to come.
+  if [[ -e $state/$name.new-image ]]; then
+    rm -f "$state/$name.backoff"
+    mv -f "$state/$name.new-image" "$state/$name.may-restart"
+  fi
   (umask 0 && : >"$state/$name.termination-log")
   write_durable_state "$name.run" "$count $(now) 0 0 - -" || return 1
   rm -f "$state/$name.waiting"

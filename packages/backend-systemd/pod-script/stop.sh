@@ -87,5 +87,13 @@ record_exit() {
   if ((code != 0)) && "$falls_back_to_logs" && [[ ! -s $state/$name.message ]]; then
     "$runtime" logs --tail 80 "$container" 2>&1 | tail -c 2048 >"$state/$name.message"
   fi
+  if is_restart_for_new_image; then mv -f "$state/$name.may-restart" "$state/$name.new-image"; fi
+  # Readers take the log of an ended run to be complete. A journal that hangs must not lose the result.
+  timeout 20 journalctl --sync
   finish_run "$name" "$code" "$reason" "$id"
+}
+
+is_restart_for_new_image() {
+  [[ -e $state/$name.may-restart && -e $state/$name.interrupted ]] &&
+    [[ $(systemctl list-jobs --no-legend "$container.service") == *" restart "* ]]
 }

@@ -28,15 +28,20 @@ unmount_memory() {
 
 # link_claim LINK VOLUME IS-READ-ONLY: creates the named volume at its first use. Nothing here ever removes it.
 link_claim() {
-  local directory is_new=false options=()
+  local directory options=()
+  # The mark of a volume that still needs its mode. It must outlive a Pod that is deleted meanwhile.
+  local unfinished=${data%/*/*}/new-claims/$2
   # Without an explicit owner, podman resets the volume's owner and mode at its first mount.
   [[ $runtime == docker ]] || options=(--opt "o=uid=0,gid=0")
   if ! "$runtime" volume inspect "$2" >/dev/null 2>&1; then
+    mkdir -p "${unfinished%/*}" && : >"$unfinished" && sync "${unfinished%/*}" || return 1
     # This fails if another Pod has just created it.
-    "$runtime" volume create "${options[@]}" "$2" >/dev/null && is_new=true
+    "$runtime" volume create "${options[@]}" "$2" >/dev/null
   fi
   directory=$("$runtime" volume inspect --format '{{.Mountpoint}}' "$2") && ln -sfnT "$directory" "$1" || return 1
-  ! "$is_new" || chmod 777 "$directory"
+  if [[ -e $unfinished ]]; then
+    chmod 777 "$directory" && sync "$directory" && rm -f "$unfinished" || return 1
+  fi
   "$3" || apply_fs_group "$directory"
 }
 

@@ -125,8 +125,6 @@ export class PodHost {
       const status = await this.status(name);
       assert.match(status.phase, /Succeeded|Failed/, JSON.stringify(status));
     });
-    // On a busy machine, the journal can be behind the container.
-    await this.sh("journalctl --sync");
     const output = await this.logs(name, { follow: true });
     const status = await this.status(name);
     assert.equal(status.phase, "Succeeded", `${output}${JSON.stringify(status)}`);
