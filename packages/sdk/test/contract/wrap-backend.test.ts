@@ -1,5 +1,6 @@
 /** `wrapBackend` forwards whatever it is not given. */
 
+import { runInThisContext } from "node:vm";
 import { createInMemoryBackend, type StoreBackend, wrapBackend } from "@engenho/sdk";
 import { expect, test } from "vitest";
 import { body, ref } from "../backend/support.ts";
@@ -53,4 +54,12 @@ test("a promise of a backend is refused at once", () => {
   expect(() => wrapBackend(createInMemoryBackend() as never, {})).toThrow(
     /apply must be a function/,
   );
+});
+
+test("Node's own `await using` closes a wrapper that has no close of its own", async () => {
+  const store = await createInMemoryBackend();
+  // The test's compiler would replace the syntax with a helper.
+  const use = runInThisContext("async (wrapper) => { await using _ = wrapper; }");
+  await use(wrapBackend(store, {}));
+  expect(store.diagnostics().state).toBe("closed");
 });
