@@ -86,3 +86,23 @@ test("a move between two handles of one store deletes nothing", async () => {
   );
   expect(store.resourceCount()).toBe(1);
 });
+
+test("a retired store is emptied into the parts and closed", async () => {
+  const old = await memory("old");
+  await old.apply("json", manifest("Pod", "one", "a"));
+  await using store = await mix({ routes: [], otherwise: await memory("rest"), retired: [old] });
+  expect((await store.get(pod, "json")).ref).toEqual(pod);
+  expect(old.diagnostics()).toMatchObject({ state: "closed", counts: { resources: 0 } });
+});
+
+test("a mix restores its own snapshot, although another part lacks a format", async () => {
+  const rest = await memory("rest");
+  await rest.apply("yaml", manifest("Pod", "one", "a"));
+  const routes = [
+    { kinds: ["Job"], backend: await memory("jobs", { formats: ["json", "native"] }) },
+  ];
+  await using store = await mix({ routes, otherwise: rest });
+  const snapshot = await store.snapshot();
+  await store.restore(snapshot);
+  expect(await store.snapshot()).toEqual(snapshot);
+});

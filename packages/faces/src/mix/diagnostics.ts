@@ -16,7 +16,10 @@ export function joinDiagnostics(
   backends: readonly StoreBackend[],
   { backend, state, lastError, subscribers, routeProblems }: MixState,
 ): Diagnostics {
-  const parts = backends.map((part) => part.diagnostics());
+  const parts = backends.map((part): Diagnostics => ({
+    ...part.diagnostics(),
+    backend: part.name,
+  }));
   const damaged = parts.flatMap((part) =>
     part.damaged.map(({ where, reason }) => ({ where: `${part.backend}: ${where}`, reason })),
   );
@@ -36,6 +39,7 @@ export function joinDiagnostics(
     damaged,
     ...joinLines(parts, "unreadable"),
     ...joinLines(parts, "warnings"),
+    ...joinLines(parts, "problems"),
     ...(skippedKinds.size > 0 && { skippedKinds: [...skippedKinds] }),
     ...(routeProblems.length > 0 && { routeProblems: [...routeProblems] }),
     parts,

@@ -12,6 +12,7 @@ import type {
 } from "@engenho/sdk";
 import { type DraftEntry, payloadOf } from "@engenho/sdk/internal";
 import { formatsOf } from "./kinds.ts";
+import { checkFits } from "./limits.ts";
 
 /** Has a part store a draft that the caller applied in `format`. */
 export function applyIn(
@@ -24,13 +25,14 @@ export function applyIn(
   return part.apply(given.format, given.body, options);
 }
 
-/** Has a part validate a draft. A part without `validate` is assumed to accept it. */
+/** Has a part validate a draft. A part without `validate` is assumed to accept what fits. */
 export async function validateIn(
   part: StoreBackend,
   draft: DraftEntry,
   format: ResourceFormat,
   options: ReadOptions,
 ): Promise<ValidationResult> {
+  checkFits(part, draft);
   if (part.validate === undefined) return { ref: draft.ref };
   const given = bodyFor(part, draft, format);
   return part.validate(given.format, given.body, options);

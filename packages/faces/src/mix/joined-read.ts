@@ -5,6 +5,7 @@
 
 import { BackendError, type ReadOptions, type StoreBackend } from "@engenho/sdk";
 import type { Gate } from "./gate.ts";
+import { inPart } from "./report-error.ts";
 import { unlessAborted } from "./waiting.ts";
 
 /** How long a read waits for earlier writes. Later writes are blocked meanwhile. */
@@ -36,7 +37,9 @@ export async function readParts<T>(
   const readAll = (given: ReadOptions): Promise<Answers<T>> =>
     Promise.all(
       parts.map(async (part) => {
-        const answer = await read(part, given);
+        const answer = await read(part, given).catch((error: unknown) => {
+          throw inPart(part, error);
+        });
         pending.delete(part);
         return [part, answer] as const;
       }),

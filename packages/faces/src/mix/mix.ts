@@ -1,11 +1,11 @@
 /** Combines several stores into one. */
 
-import { createAdapterRegistry, Domain, type FormatAdapter, type StoreBackend } from "@engenho/sdk";
-import { capabilitiesOf } from "./capabilities.ts";
-import { moveMisplaced, refuseMisplaced } from "./misplaced.ts";
-import { MixedBackend } from "./mixed-backend.ts";
-import { type Route, Routing } from "./routing.ts";
-import { separatedKinds } from "./separated-kinds.ts";
+import type { FormatAdapter, StoreBackend } from "@engenho/sdk";
+import { assemble } from "./assemble.ts";
+import { findMisplaced, misplacedError } from "./misplaced.ts";
+import { checkMoves, moveMisplaced } from "./move.ts";
+import { RecordSlot } from "./record-slot.ts";
+import type { Route } from "./routing.ts";
 
 /** The options of {@link mix}. */
 export interface MixOptions {
@@ -20,6 +20,11 @@ export interface MixOptions {
    * Default: `refuse`.
    */
   readonly misplaced?: "refuse" | "move";
+  /**
+   * Former parts. The mix moves their resources to where the routes send them, whatever `misplaced`
+   * says, and then closes them. Default: none.
+   */
+  readonly retired?: readonly StoreBackend[];
   /**
    * The namespace for namespaced Kubernetes kinds that name none. Use the same value as for the
    * parts. Default: none.
@@ -44,26 +49,40 @@ export interface MixOptions {
  * });
  */
 export async function mix(options: MixOptions): Promise<StoreBackend> {
-  const { name = "mix", routes, otherwise, misplaced = "refuse", defaultNamespace } = options;
+  const { routes, otherwise, retired = [] } = options;
+  const parts = [...new Set([...routes.map(({ backend }) => backend), otherwise, ...retired])];
   try {
-    const adapters = createAdapterRegistry(options.adapters);
-    const routing = new Routing(routes, otherwise);
-    const capabilities = capabilitiesOf(routing, adapters.formats, defaultNamespace);
-    const store = new MixedBackend({
-      name,
-      placement: routing,
-      capabilities,
-      adapters,
-      defaultNamespace,
-      routeProblems: separatedKinds(routing),
+    const views = await viewsWithoutRecords(parts);
+    const viewOf = (part: StoreBackend): StoreBackend => views.get(part) ?? part;
+    const assembly = assemble({
+      ...options,
+      routes: routes.map((route) => ({ ...route, backend: viewOf(route.backend) })),
+      otherwise: viewOf(otherwise),
+      retired: [...new Set(retired)].map(viewOf),
     });
-    const domain = new Domain(capabilities, defaultNamespace);
-    if (misplaced === "move") await moveMisplaced(routing, domain);
-    else await refuseMisplaced(routing, domain);
-    return store;
+    const survey = await findMisplaced(assembly);
+    const unasked = survey.misplaced.filter(({ from }) => !assembly.retired.includes(from));
+    if (unasked.length > 0 && options.misplaced !== "move") throw misplacedError(unasked);
+    await checkMoves(assembly, survey);
+    await moveMisplaced(assembly, survey);
+    for (const part of retired) await part.close();
+    return assembly.store;
   } catch (error) {
     // Errors from closing are ignored, so that the caller sees the original error.
-    await Promise.allSettled([...routes, { backend: otherwise }].map((one) => one.backend.close()));
+    await Promise.allSettled(parts.map((part) => part.close()));
     throw error;
   }
+}
+
+/** A program may mix the parts of a cluster file, in which the command keeps its records. */
+async function viewsWithoutRecords(
+  parts: readonly StoreBackend[],
+): Promise<ReadonlyMap<StoreBackend, StoreBackend>> {
+  const views = new Map<StoreBackend, StoreBackend>();
+  for (const part of parts) {
+    const slot = new RecordSlot(part);
+    if (part.resourceCount() > 0) await slot.read();
+    if (slot.body !== undefined) views.set(part, slot.view());
+  }
+  return views;
 }

@@ -1,6 +1,12 @@
 /** Rewrites errors so that they name the mix and the part that failed. */
 
-import { BackendError, formatReference, type ResourceRef, type Verb } from "@engenho/sdk";
+import {
+  BackendError,
+  formatReference,
+  type ResourceRef,
+  type StoreBackend,
+  type Verb,
+} from "@engenho/sdk";
 
 interface ErrorContext {
   /** The name of the mix. */
@@ -9,6 +15,22 @@ interface ErrorContext {
   readonly ref: ResourceRef | undefined;
   /** Whether the mix is open. If it is, a closed part is reported as `unavailable`. */
   readonly isOpen: boolean;
+}
+
+/**
+ * Puts the part's name in place of its backend's. The command names parts by their addresses,
+ * because two of them may have the same backend.
+ */
+export function inPart({ name }: StoreBackend, error: unknown): unknown {
+  if (!BackendError.is(error) || error.backend === undefined || error.backend === name)
+    return error;
+  const prefix = `${error.backend}: `;
+  const reason = error.reason.startsWith(prefix) ? error.reason.slice(prefix.length) : error.reason;
+  return new BackendError(error.code, `${name}: ${reason}`, {
+    ...error,
+    backend: name,
+    cause: error,
+  });
 }
 
 /**

@@ -15,11 +15,18 @@ import {
   type SnapshotEntry,
   type StoreBackend,
 } from "@engenho/sdk";
+import { checkFits, withLargestSizes } from "./limits.ts";
+import { withoutRecord } from "./record-slot.ts";
+import { inPart } from "./report-error.ts";
 import type { Placement } from "./routing.ts";
+
+/** Called once a restore has passed its checks. It must call `write`, which restores the parts. */
+export type AroundRestore = (write: () => Promise<void>) => Promise<void>;
 
 /** The settings that decide whether the mix accepts an entry. */
 interface MixLimits {
   readonly name: string;
+  readonly placement: Placement;
   readonly capabilities: Capabilities;
   readonly adapters: AdapterRegistry;
   readonly defaultNamespace?: string | undefined;
@@ -27,22 +34,29 @@ interface MixLimits {
 
 /**
  * Validates every entry before any part is written, by restoring into a temporary in-memory store
- * with the same limits.
+ * with the same kinds. Sizes and formats are those of each entry's own part.
  */
 export async function checkedEntries(
   snapshot: Uint8Array,
-  { name, capabilities, adapters, defaultNamespace }: MixLimits,
+  { name, placement, capabilities, adapters, defaultNamespace }: MixLimits,
   options: ReadOptions,
 ): Promise<readonly SnapshotEntry[]> {
-  const { kinds, formats, maxBodyBytes } = capabilities;
+  const { kinds, maxBodyBytes } = withLargestSizes(capabilities, placement.parts);
+  const { formats } = adapters;
   await using scratch = await createInMemoryBackend({
     name,
-    capabilities: { kinds, formats, maxBodyBytes },
+    capabilities: {
+      kinds: kinds === "any" ? kinds : kinds.map((entry) => ({ ...entry, formats })),
+      formats,
+      maxBodyBytes,
+    },
     adapters: [...adapters],
     defaultNamespace,
   });
   await scratch.restore(snapshot, options);
-  return decodeSnapshot(await scratch.snapshot());
+  const entries = withoutRecord(decodeSnapshot(await scratch.snapshot()));
+  for (const entry of entries) checkFits(placement.partOf(entry.ref), entry);
+  return entries;
 }
 
 /**
@@ -53,35 +67,29 @@ export async function restoreParts(
   placement: Placement,
   entries: readonly SnapshotEntry[],
   options: RestoreOptions,
+  around: AroundRestore = (write) => write(),
 ): Promise<void> {
-  for (const entry of entries) checkEnvelopeSize(entry, placement.partOf(entry.ref));
   const entriesByPart = Map.groupBy(entries, ({ ref }) => placement.partOf(ref));
   const parts = inRestoreOrder(placement.parts);
   // The first part checks its entries itself before it writes. The others would do so too late.
   for (const part of parts.slice(1))
     await part.validateRestore?.(encodeSnapshot(entriesByPart.get(part) ?? []), options);
-  for (const [restored, part] of parts.entries()) {
-    try {
-      await part.restore(encodeSnapshot(entriesByPart.get(part) ?? []), options);
-    } catch (error) {
-      const failure = BackendError.from(error, { verb: "restore" });
-      if (restored === 0) throw failure;
-      const reason = `${failure.reason} (${restored} of ${parts.length} parts restored)`;
-      throw new BackendError(failure.code, reason, {
-        ...failure,
-        outcome: "unknown",
-        cause: failure,
-      });
+  await around(async () => {
+    for (const [restored, part] of parts.entries()) {
+      try {
+        await part.restore(encodeSnapshot(entriesByPart.get(part) ?? []), options);
+      } catch (error) {
+        const failure = BackendError.from(inPart(part, error), { verb: "restore" });
+        if (restored === 0) throw failure;
+        const reason = `${failure.reason} (${restored} of ${parts.length} parts restored)`;
+        throw new BackendError(failure.code, reason, {
+          ...failure,
+          outcome: "unknown",
+          cause: failure,
+        });
+      }
     }
-  }
-}
-
-/** The capabilities of a mix cannot express a different envelope limit for each part. */
-function checkEnvelopeSize({ ref, envelope }: SnapshotEntry, part: StoreBackend): void {
-  const { maxEnvelopeBytes = Infinity } = part.capabilities;
-  if (envelope.length <= maxEnvelopeBytes) return;
-  const reason = `the envelope has ${envelope.length} bytes, the limit of ${part.name} is ${maxEnvelopeBytes}`;
-  throw new BackendError("too_large", reason, { ref });
+  });
 }
 
 /** Runs the checks of each part's restore, and returns their warnings. */

@@ -105,7 +105,10 @@ export interface Capabilities {
   readonly reads: "linearizable" | "read-your-writes";
   /** The formats that can be applied and read. */
   readonly formats: readonly ResourceFormat[];
-  /** The maximum size of a manifest in bytes. A larger one is `too_large`. */
+  /**
+   * The maximum size of a manifest in bytes. A larger one is `too_large`. A mix declares a size
+   * that fits in every part, and also accepts what fits in the resource's own part.
+   */
   readonly maxBodyBytes: number;
   /**
    * The maximum size of an envelope in bytes. Every manifest of `maxBodyBytes` fits, so only a

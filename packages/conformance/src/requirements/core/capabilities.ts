@@ -13,7 +13,6 @@ import { assertKept } from "../../checkers/kept-fields.ts";
 import { referenceCalls, verbCalls } from "../../checkers/verb-calls.ts";
 import { Fixtures, fixturesOf } from "../../fixtures/fixtures.ts";
 import {
-  maxBodyBytesOf,
   namedKinds,
   preconditionsOf,
   acceptsOtherKinds,
@@ -22,6 +21,7 @@ import {
   largestManifest,
   largestTriedBody,
   limitedKinds,
+  sizeLimitOf,
   tooLargeManifest,
 } from "../../fixtures/large-manifests.ts";
 import { suiteFormats } from "../../fixtures/suite-manifest.ts";
@@ -216,7 +216,7 @@ async function formatsAreAsDeclared({ backend, capabilities }: CheckContext): Pr
 async function bodySizeIsLimited({ backend, capabilities, note }: CheckContext): Promise<void> {
   const largest = largestManifest(backend);
   const { ref, format } = largest;
-  const limit = maxBodyBytesOf(capabilities, ref.kind);
+  const limit = sizeLimitOf(backend, ref);
   const what = `a body of maxBodyBytes as ${formatReference(ref)}`;
   await assertResolves(backend.apply(format, largest.body), `apply of ${what}`);
   const read = await assertResolves(backend.get(ref, format), `get of ${what}`);

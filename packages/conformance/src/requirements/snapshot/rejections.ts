@@ -11,7 +11,7 @@ import {
 import { CborEncoder, concat } from "../../fixtures/cbor-encodings.ts";
 import { Fixtures, fixturesOf, nativeManifest } from "../../fixtures/fixtures.ts";
 import { maxBodyBytesOf, acceptsClusterScope } from "../../fixtures/kind-capabilities.ts";
-import { largestTriedBody, limitedKinds } from "../../fixtures/large-manifests.ts";
+import { largestTriedBody, limitedKinds, sizeLimitOf } from "../../fixtures/large-manifests.ts";
 import { snapshotEntry } from "../../fixtures/snapshot-entry.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
 import {
@@ -230,11 +230,11 @@ async function hostileBytesAreRejected(context: CheckContext): Promise<void> {
 }
 
 async function largePayloadsAreRejected(context: CheckContext): Promise<void> {
-  const { backend, capabilities } = context;
+  const { backend } = context;
   const fixtures = fixturesOf(backend);
   const refs = limitedKinds(backend).map(({ ref }) => ref);
   const invalid = [fixtures.ref("offender"), ...refs].map((ref) => {
-    const payload = new Uint8Array(maxBodyBytesOf(capabilities, ref.kind) + 1).fill(0x20);
+    const payload = new Uint8Array(sizeLimitOf(backend, ref) + 1).fill(0x20);
     const snapshot = encodeSnapshot([
       ...validEntries(backend),
       { ref, envelope: encodeEnvelope({ ref, payload }) },

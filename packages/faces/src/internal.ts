@@ -1,0 +1,9 @@
+/**
+ * The steps of `mix`, for the `engenho` command. This subpath is unstable: any release may change
+ * it, so do not import it.
+ */
+
+export { assemble, type Assembly } from "./mix/assemble.ts";
+export { findMisplaced, type Misplaced, misplacedError, type Survey } from "./mix/misplaced.ts";
+export { checkMoves, moveMisplaced, unreadableError } from "./mix/move.ts";
+export { RecordSlot, withoutRecord } from "./mix/record-slot.ts";

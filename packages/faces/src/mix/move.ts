@@ -1,0 +1,240 @@
+/** Checks that misplaced resources can be moved, and moves them. */
+
+import {
+  BackendError,
+  createAdapterRegistry,
+  decodeEnvelope,
+  encodeEnvelope,
+  formatReference,
+  managedBy,
+  referenceKey,
+  type Resource,
+  type ResourceFormat,
+  type ResourceRef,
+  type Revision,
+  type StoreBackend,
+  type WriteOptions,
+} from "@engenho/sdk";
+import type { Assembly } from "./assemble.ts";
+import { acceptsEnvelopes } from "./draft.ts";
+import { entryOf } from "./kinds.ts";
+import { checkFits } from "./limits.ts";
+import { findMisplaced, type Misplaced, type Survey } from "./misplaced.ts";
+import { contentOf } from "./part-content.ts";
+
+interface Body {
+  readonly format: ResourceFormat;
+  readonly body: Uint8Array;
+}
+
+/**
+ * Finds every reason that would stop the move half-way, and writes nothing.
+ *
+ * @throws BackendError that names the resource and both parts.
+ */
+export async function checkMoves(
+  { retired }: Assembly,
+  { misplaced, unreadable }: Survey,
+): Promise<void> {
+  const bySource = Map.groupBy(misplaced, ({ from }) => from);
+  for (const [part, problem] of unreadable)
+    if (bySource.has(part) || retired.includes(part)) throw unreadableError(part, problem);
+  for (const [part, leaving] of bySource)
+    await refuseCascade(
+      part,
+      leaving.map(({ ref }) => ref),
+    );
+  for (const copies of Map.groupBy(misplaced, ({ full }) => referenceKey(full)).values())
+    refuseDifferentCopies(copies);
+  const containers = misplaced.filter(({ ref }) => isContainer(ref));
+  for (const one of misplaced) {
+    await naming(one, async () => {
+      checkFits(one.to, { ref: one.full, envelope: one.envelope });
+      const { format, body } = targetBody(one);
+      if (await isCopied(one, await revisionInSource(one))) return;
+      if (!awaitsContainer(one, containers)) await one.to.validate?.(format, body);
+    });
+  }
+}
+
+/** Returns the refusal of a move that could leave resources behind unnoticed. */
+export function unreadableError(part: StoreBackend, problem: string): BackendError {
+  const reason = `resources cannot be moved, because ${part.name} cannot be read in full (${problem}): repair it first, under the earlier routes or at its own address`;
+  return new BackendError("conflict", reason, { verb: "open" });
+}
+
+/**
+ * Moves each misplaced resource to its part, and returns those that it moved. An interrupted move
+ * leaves a copy in both parts, and the next call completes it.
+ *
+ * @throws BackendError `conflict` if another client writes one of the resources.
+ */
+export async function moveMisplaced(
+  assembly: Assembly,
+  { misplaced }: Survey,
+  onProgress?: (detail: string) => void,
+): Promise<readonly Misplaced[]> {
+  if (misplaced.length === 0) return [];
+  const parts = [...assembly.routing.parts, ...assembly.retired];
+  const keyOf = ({ from, ref }: Misplaced): string => `${parts.indexOf(from)} ${referenceKey(ref)}`;
+  const revisions = new Map<string, Revision | undefined>();
+  for (const one of misplaced) revisions.set(keyOf(one), await revisionInSource(one));
+  // Read the content after the revisions. A concurrent write then fails the conditional delete
+  // instead of being lost.
+  const current = (await findMisplaced(assembly)).misplaced.toSorted(
+    (a, b) => Number(isContainer(b.ref)) - Number(isContainer(a.ref)),
+  );
+  for (const [index, one] of current.entries()) {
+    onProgress?.(`moving ${index + 1} of ${current.length} resources`);
+    await naming(one, () => move(one, revisions.get(keyOf(one))));
+  }
+  return current;
+}
+
+async function move(one: Misplaced, revision: Revision | undefined): Promise<void> {
+  const { ref, from, to } = one;
+  if (revision === undefined)
+    throw new BackendError("conflict", "another client has just written it: try again");
+  const { format, body } = targetBody(one);
+  if (!(await isCopied(one, revision)))
+    await to.apply(format, body, precondition(to, ref, "create", "absent"));
+  await from.delete(ref, precondition(from, ref, "delete", revision));
+}
+
+/** A part's own error may name neither the resource nor the part. */
+async function naming({ ref, from, to }: Misplaced, step: () => Promise<void>): Promise<void> {
+  try {
+    await step();
+  } catch (cause) {
+    const { code, reason, outcome } = BackendError.from(cause);
+    const problem = `${formatReference(ref)} cannot be moved from ${from.name} to ${to.name}`;
+    throw new BackendError(code, `${problem}: ${reason}`, { verb: "open", ref, outcome, cause });
+  }
+}
+
+function isContainer({ kind }: ResourceRef): boolean {
+  return kind === "Namespace" || kind === "CustomResourceDefinition";
+}
+
+/** A cluster cannot validate an object before its Namespace or definition has arrived. */
+function awaitsContainer({ full, to }: Misplaced, containers: readonly Misplaced[]): boolean {
+  if (managedBy(to.capabilities, full.kind) !== "objects") return false;
+  return containers.some(
+    ({ ref, to: target }) =>
+      target === to &&
+      (ref.kind === "Namespace" ? ref.name === full.namespace : full.kind.includes(".")),
+  );
+}
+
+function refuseDifferentCopies([first, ...others]: readonly Misplaced[]): void {
+  if (first === undefined) return;
+  const other = others.find((one) => !isSame(targetBody(one).body, targetBody(first).body));
+  if (other === undefined) return;
+  const reason = `${formatReference(first.full)} exists in both ${first.from.name} and ${other.from.name} with different content: delete one of them`;
+  throw new BackendError("conflict", reason, { verb: "open", ref: first.ref });
+}
+
+/**
+ * Whether an interrupted move has already written the resource to its target.
+ *
+ * @throws BackendError `conflict` if the target has something else under that reference.
+ */
+async function isCopied(one: Misplaced, revision: Revision | undefined): Promise<boolean> {
+  const { ref, full, to } = one;
+  const { format, body } = targetBody(one);
+  const there = await find(to, full, format);
+  if (there === undefined) return false;
+  if (!isSame(there.body, body)) {
+    const reason = "it exists in both with different content: delete one of them";
+    throw new BackendError("conflict", reason);
+  }
+  // Two addresses of one server look like an interrupted move, and the delete would remove the
+  // only copy.
+  const isSameEntry = there.revision === revision && full.namespace === ref.namespace;
+  if (isSameEntry && to.capabilities.sharing === "shared") {
+    const reason =
+      "it has the same revision in both: if they are one store, open it once; if not, delete it from the first";
+    throw new BackendError("conflict", reason);
+  }
+  return true;
+}
+
+async function revisionInSource({ from, ref, envelope }: Misplaced): Promise<Revision | undefined> {
+  return (await find(from, ref, bodyFor(from, ref, envelope).format))?.revision;
+}
+
+function targetBody({ ref, envelope, full, to }: Misplaced): Body {
+  const complete =
+    full.namespace === ref.namespace
+      ? envelope
+      : encodeEnvelope({ ...decodeEnvelope(envelope), ref: full });
+  const { format, body } = bodyFor(to, full, complete);
+  if (format === "native") return { format, body };
+  // Without an envelope, the part takes the namespace from the manifest or from its own default.
+  const declared = createAdapterRegistry().select(format).reference(body).namespace;
+  if ((declared ?? entryOf(to, full.kind)?.defaultNamespace) !== full.namespace)
+    throw new BackendError("conflict", "add the namespace to its manifest");
+  return { format, body };
+}
+
+/**
+ * A move ends with a delete. In a system that manages its objects, that can delete other objects
+ * too.
+ */
+async function refuseCascade(part: StoreBackend, removing: readonly ResourceRef[]): Promise<void> {
+  const container = removing.find(
+    (ref) => isContainer(ref) && managedBy(part.capabilities, ref.kind) === "objects",
+  );
+  const leaving = new Set(removing.map(referenceKey));
+  const staying = (await contentOf(part, [])).entries
+    .map(({ ref }) => ref)
+    .filter((ref) => !leaving.has(referenceKey(ref)));
+  const ref = container ?? (await part.wouldKeep?.({ removing, staying }))?.[0]?.ref;
+  if (ref === undefined) return;
+  const problem = `${formatReference(ref)} cannot be moved out of ${part.name}, because deleting it there could delete other objects`;
+  const reason = `${problem}: route ${ref.kind} to ${part.name}`;
+  throw new BackendError("conflict", reason, { verb: "open", ref });
+}
+
+/** The envelope itself, or its payload for a part that does not accept envelopes. */
+function bodyFor(part: StoreBackend, { kind }: ResourceRef, envelope: Uint8Array): Body {
+  if (acceptsEnvelopes(part, kind)) return { format: "native", body: envelope };
+  const { format = "yaml", payload } = decodeEnvelope(envelope);
+  return { format, body: payload };
+}
+
+/**
+ * Makes a write conditional if the part supports that, so that it cannot overwrite a concurrent
+ * change.
+ */
+function precondition(
+  part: StoreBackend,
+  { kind }: ResourceRef,
+  write: "create" | "delete",
+  ifRevision: Revision | "absent",
+): WriteOptions {
+  const preconditions = entryOf(part, kind)?.preconditions ?? part.capabilities.preconditions;
+  return preconditions.includes(write) ? { ifRevision } : {};
+}
+
+/**
+ * Gets exactly this reference. The part may fill in its own default namespace, which would be a
+ * different resource.
+ */
+async function find(
+  part: StoreBackend,
+  ref: ResourceRef,
+  format: ResourceFormat,
+): Promise<Resource | undefined> {
+  try {
+    const found = await part.get(ref, format);
+    return found.ref.namespace === ref.namespace ? found : undefined;
+  } catch (error) {
+    if (BackendError.is(error, "not_found")) return undefined;
+    throw error;
+  }
+}
+
+function isSame(a: Uint8Array, b: Uint8Array): boolean {
+  return a.length === b.length && a.every((byte, index) => byte === b[index]);
+}
