@@ -211,9 +211,15 @@ importers:
       '@engenho/backend-systemd':
         specifier: workspace:^
         version: link:../packages/backend-systemd
+      '@engenho/cli':
+        specifier: workspace:^
+        version: link:../packages/cli
       '@engenho/conformance':
         specifier: workspace:^
         version: link:../packages/conformance
+      '@engenho/faces':
+        specifier: workspace:^
+        version: link:../packages/faces
       '@engenho/kube-face':
         specifier: workspace:^
         version: link:../packages/kube-face
@@ -484,6 +490,9 @@ importers:
       '@engenho/testbed':
         specifier: workspace:^
         version: link:../testbed
+      fast-check:
+        specifier: 'catalog:'
+        version: 4.10.2
 
   packages/conformance:
     dependencies:

@@ -16,6 +16,7 @@ import { completionOf } from "./commands/completion.ts";
 import { remove } from "./commands/delete.ts";
 import { diff } from "./commands/diff.ts";
 import { doctor } from "./commands/doctor.ts";
+import { forget } from "./commands/forget.ts";
 import { get } from "./commands/get.ts";
 import { runSuite } from "./commands/run-suite.ts";
 import { serve } from "./commands/serve.ts";
@@ -26,7 +27,20 @@ import { withoutSecrets } from "./terminal/secrets.ts";
 import { alignedRows } from "./terminal/table-text.ts";
 import { visible } from "./terminal/visible.ts";
 
-const working = [serve, apply, get, watch, remove, snapshot, restore, copy, diff, doctor, runSuite];
+const working = [
+  serve,
+  apply,
+  get,
+  watch,
+  remove,
+  snapshot,
+  restore,
+  copy,
+  diff,
+  doctor,
+  forget,
+  runSuite,
+];
 const commands: readonly Command[] = [...working, completionOf(working)];
 
 const exitCodes = {

@@ -144,6 +144,7 @@ test.each([
 test.each([
   ["a byte order mark and CRLF", `\ufeff${plain.replaceAll("\n", "\r\n")}`],
   ["UTF-16", Buffer.from(`\ufeff${plain}`, "utf16le")],
+  ["a boolean in capitals", `${plain}    require-namespaces: FALSE\n`],
   ["empty documents", `---\n---\n${plain}---\n# end\n`],
 ])("a file with %s is accepted", async (_, content) => {
   const file = await fileWith("cluster.yaml", content);

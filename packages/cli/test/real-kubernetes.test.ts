@@ -5,7 +5,7 @@
 
 import { execFileSync } from "node:child_process";
 import { once } from "node:events";
-import { writeFile } from "node:fs/promises";
+import { rename, writeFile } from "node:fs/promises";
 import { createServer } from "node:https";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
@@ -339,6 +339,37 @@ describe.skipIf(server === undefined || controllers === undefined)(
       expect(BigInt(metadata.resourceVersion)).toBeGreaterThan(
         BigInt(later.metadata.resourceVersion),
       );
+    });
+
+    test("deletes nothing while the owners' part is missing, and is whole once it is back", async () => {
+      const dependentOf = async (name: string): Promise<void> => {
+        const owner = await admin.create(`${shop}/secrets`, { metadata: { name } });
+        const ownerReferences = [
+          { apiVersion: "v1", kind: "Secret", name, uid: owner.metadata.uid },
+        ];
+        await admin.create(`${shop}/configmaps`, { metadata: { name, ownerReferences } });
+      };
+      const list = async () => (await admin.send("GET", `${shop}/secrets?limit=500`)).code;
+      await expect.poll(list, patiently).toBe(200);
+      await dependentOf("kept");
+      await dependentOf("collected");
+      await stopFace("SIGTERM");
+      await rename(file("special"), file("unmounted"));
+      expect(await engenho("serve", file("cluster.yaml"))).toMatchObject({
+        status: 1,
+        stderr: expect.stringContaining("./special is missing"),
+      });
+      await rename(file("unmounted"), file("special"));
+      await startAgain();
+
+      // Once the collector has deleted one dependent, it has had its chance at the other.
+      const remove = async () => (await admin.send("DELETE", `${shop}/secrets/collected`)).code;
+      await expect.poll(remove, patiently).toBeOneOf([200, 404]);
+      await expect
+        .poll(() => admin.names(`${shop}/configmaps`), patiently)
+        .not.toContain("collected");
+      expect(await admin.names(`${shop}/configmaps`)).toContain("kept");
+      expect(await admin.names(`${shop}/secrets`)).toContain("kept");
     });
 
     test("leaves ordinary manifests in the right parts, which the simulated API serves", async () => {

@@ -82,7 +82,7 @@ spec: { template: { spec: { restartPolicy: Never, containers: [{ name: a, image:
 test("doctor moves nothing, even if the cluster file says misplaced: move", async () => {
   const otherwise = await storeWith(inShop);
   const store = {
-    routes: [{ kinds: "ConfigMap", store: "memory:" }],
+    routes: [{ kinds: "ConfigMap", store: "./other" }],
     otherwise,
     misplaced: "move",
   };

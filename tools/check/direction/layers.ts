@@ -242,7 +242,15 @@ export const layers: readonly Layer[] = [
     name: "cli tests",
     files: /^packages\/cli\//,
     uses: ["cli"],
-    packages: [SDK, TESTBED, "@engenho/backend-raft", "@engenho/etcd-face", "@engenho/kube-face"],
+    packages: [
+      SDK,
+      TESTBED,
+      "@engenho/backend-fs",
+      "@engenho/backend-raft",
+      "@engenho/etcd-face",
+      "@engenho/faces",
+      "@engenho/kube-face",
+    ],
     node: true,
   },
 ];

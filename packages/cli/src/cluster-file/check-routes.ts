@@ -39,21 +39,26 @@ const addOnKinds = new Set([
   "VolumeSnapshotContent",
 ]);
 
+/** Routes are checked before and after a move, and finding these kinds is most of the work. */
+let builtIn: Promise<readonly KindNames[]> | undefined;
+
 /**
  * Returns one line for each mistake, with its place in the file and its fix.
  *
  * @param manifests Manifests that are about to be applied. Their kinds and definitions count as
  *   known.
+ * @param misplacedKinds Stored kinds that the store does not show yet. They count as known too.
  */
 export async function checkRoutes(
   plan: FacePlan,
   store: StoreBackend | undefined,
   manifests: readonly ReadManifest[],
+  misplacedKinds: readonly string[] = [],
 ): Promise<readonly string[]> {
   const separated =
     store === undefined ? [] : diagnosticLines(store.diagnostics(), "routeProblems");
   return [
-    ...(await unmatchedKinds(plan, store, manifests)),
+    ...(await unmatchedKinds(plan, store, manifests, misplacedKinds)),
     ...separated.map((problem) => `${plan.store.place}: ${problem}`),
   ];
 }
@@ -63,16 +68,18 @@ async function unmatchedKinds(
   plan: FacePlan,
   store: StoreBackend | undefined,
   manifests: readonly ReadManifest[],
+  misplacedKinds: readonly string[],
 ): Promise<readonly string[]> {
   const routed = plan.store.value.routes.flatMap(({ kinds = [], namespaces }) =>
     kinds.map((kind) => ({ ...kind, hasNamespaces: namespaces !== undefined })),
   );
   if (routed.length === 0) return [];
   const known = [
-    ...(await builtInKinds()),
+    ...(await (builtIn ??= builtInKinds())),
     ...(store === undefined ? [] : await kindsInStore(store)),
     ...manifests.flatMap(({ json }) => definitionOf(json) ?? []),
     ...manifests.map(({ kind, apiVersion }) => namesOf(kind, groupOf(apiVersion))),
+    ...misplacedKinds.map(splitKind).map(({ kind, group }) => namesOf(kind, group)),
   ];
   return routed.flatMap(({ place, value, hasNamespaces }) => {
     const problem = problemOf(value, hasNamespaces, known);

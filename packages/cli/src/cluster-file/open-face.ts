@@ -1,62 +1,55 @@
 /** Opens the stores of one face in a cluster file, and starts the face. */
 
-import { Face, mix, type Route } from "@engenho/faces";
-import { BackendError, type StoreBackend, type StoreLocation } from "@engenho/sdk";
-import {
-  defaultNamespace,
-  openLocation,
-  type OpenMode,
-  type OpenOptions,
-} from "../stores/open-options.ts";
-import { withOtherKinds } from "../stores/other-kinds.ts";
+import { Face } from "@engenho/faces";
+import type { StoreBackend } from "@engenho/sdk";
 import { at } from "../files/read-input.ts";
-import type { FacePlan, Placed } from "./read-cluster-file.ts";
+import { MixOpener } from "../mix/open-mix.ts";
+import { Parts } from "../mix/parts.ts";
+import { asSingleStore } from "../mix/single-store.ts";
+import type { OpenMode, OpenPurpose } from "../stores/open-options.ts";
+import { withOtherKinds } from "../stores/other-kinds.ts";
+import type { FacePlan } from "./read-cluster-file.ts";
 
 /**
  * @throws BackendError with the line of the store at fault. Stores that were already opened are
  *   closed.
  */
 export async function openFace(
-  { declaration, store }: FacePlan,
+  plan: FacePlan,
   mode: OpenMode,
-  onProgress: OpenOptions["onProgress"],
+  purpose: OpenPurpose,
 ): Promise<Face> {
-  // Routes to the same address share a handle. With two handles, each resource would be listed
-  // twice.
-  const parts = new Map<StoreLocation, StoreBackend>();
-  const open = async ({ place, value }: Placed<StoreLocation>): Promise<StoreBackend> => {
-    const part = parts.get(value) ?? (await at(place, () => openLocation(value, mode, onProgress)));
-    parts.set(value, part);
-    return part;
-  };
-  // A command that only reads must not move anything. The new place might be this process's memory.
-  const misplaced = mode === "create" ? store.value.misplaced : "refuse";
+  const { declaration, store } = plan;
+  const parts = new Parts(plan, purpose.onProgress);
+  let opened: StoreBackend | undefined;
   try {
-    const routes: Route[] = [];
-    for (const { kinds, namespaces, store: part } of store.value.routes) {
-      routes.push({
-        ...(kinds && { kinds: kinds.map(({ value }) => value) }),
-        ...(namespaces && { namespaces }),
-        backend: await open(part),
-      });
-    }
-    const otherwise = await open(store.value.otherwise);
-    const options = { name: declaration.name, routes, otherwise, misplaced, defaultNamespace };
+    const backend = await openParts(parts, mode, purpose);
+    opened = backend;
+    // Other protocols have no use for more kinds, and must still refuse a store that lacks theirs.
+    const others = declaration.kind.protocol === "kubernetes" ? store.value.otherKinds : undefined;
     return await at(store.place, async () => {
-      if (routes.length > 0) return new Face(declaration, await mix(options)).start();
-      // Other protocols have no use for more kinds, and must still refuse a store that lacks
-      // theirs.
-      const others =
-        declaration.kind.protocol === "kubernetes" ? store.value.otherKinds : undefined;
-      return new Face(
-        declaration,
-        await withOtherKinds(otherwise, others, mode, onProgress),
-      ).start();
+      opened = await withOtherKinds(backend, others, mode, purpose.onProgress);
+      return new Face(declaration, opened).start();
     });
   } catch (error) {
-    await Promise.allSettled([...parts.values()].map((part) => part.close()));
-    if (misplaced === store.value.misplaced || !BackendError.is(error, "conflict")) throw error;
-    const reason = `${error.reason} (this command moves nothing: run engenho serve first)`;
-    throw new BackendError("conflict", reason, { cause: error });
+    await Promise.allSettled([opened?.close(), parts.close()]);
+    throw error;
   }
+}
+
+async function openParts(
+  parts: Parts,
+  mode: OpenMode,
+  purpose: OpenPurpose,
+): Promise<StoreBackend> {
+  const { routes, retired, otherwise } = parts.plan;
+  const isMix = routes.length + retired.length > 0;
+  // No part is created until the others have shown that it is new.
+  const writableMode = mode === "create" && !isMix ? "create" : "existing";
+  await parts.open(mode === "read" || mode === "preview" ? "read" : writableMode);
+  const { memberships, absence, slot } = parts.of(otherwise);
+  // A single store with a record was a mix until the file lost its routes.
+  if (isMix || memberships.length > 0) return new MixOpener(parts, mode, purpose).open();
+  if (absence !== undefined && mode !== "preview") throw absence;
+  return asSingleStore(otherwise, slot.part, purpose);
 }

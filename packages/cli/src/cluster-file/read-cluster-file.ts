@@ -1,9 +1,11 @@
 /** Reads and validates a cluster file without opening any store. */
 
-import { existsSync } from "node:fs";
-import { dirname, isAbsolute, join } from "node:path";
+import { createHash } from "node:crypto";
+import { existsSync, statSync } from "node:fs";
+import { hostname } from "node:os";
+import { dirname, isAbsolute, join, resolve } from "node:path";
 import { type FaceDeclaration, faces } from "@engenho/faces";
-import { BackendError, type StoreLocation } from "@engenho/sdk";
+import { BackendError, type PluginTesting, redactAddress, type StoreLocation } from "@engenho/sdk";
 import { hasScheme, type PluginRegistry } from "@engenho/sdk/plugins";
 import {
   defaultEtcdPort,
@@ -27,7 +29,7 @@ import { Setting } from "./setting.ts";
 import { StoreTable } from "./store-table.ts";
 
 /** A value with its `file:line`. */
-export interface Placed<T> {
+interface Placed<T> {
   readonly place: string;
   readonly value: T;
 }
@@ -35,6 +37,12 @@ export interface Placed<T> {
 /** A face as the file declares it. */
 export interface FacePlan {
   readonly declaration: FaceDeclaration;
+  /** How a command names the face: `cluster.yaml`, or `cluster.yaml#name` if there are several. */
+  readonly address: string;
+  /** A hash of the host, the file's path and the face's name. */
+  readonly writer: string;
+  /** When the file was last saved, in Unix milliseconds. */
+  readonly modifiedAt: number;
   readonly store: Placed<StorePlan>;
   readonly manifests: readonly Placed<string>[];
   /** Set for the protocol `kubernetes`. */
@@ -43,16 +51,26 @@ export interface FacePlan {
   readonly etcd: Placed<EtcdSettings> | undefined;
 }
 
+/** A store that the file names. */
+export interface PartPlan extends Placed<StoreLocation> {
+  /** The address for messages and records, without secrets. */
+  readonly address: string;
+  /** What the suite needs to make a scratch store beside it. The text may have secrets. */
+  readonly source: { readonly text: string; readonly testing?: PluginTesting | undefined };
+}
+
 interface RoutePlan {
   readonly kinds?: readonly Placed<string>[];
   readonly namespaces?: readonly string[];
-  readonly store: Placed<StoreLocation>;
+  readonly store: PartPlan;
 }
 
 /** A mix, or a single store if there are no routes. */
-interface StorePlan {
+export interface StorePlan {
   readonly routes: readonly RoutePlan[];
-  readonly otherwise: Placed<StoreLocation>;
+  readonly otherwise: PartPlan;
+  /** Former parts, whose resources are moved to the others. */
+  readonly retired: readonly PartPlan[];
   readonly misplaced: "refuse" | "move";
   /** Without routes: the store that the address names for the kinds that it does not hold. */
   readonly otherKinds?: StoreLocation | undefined;
@@ -87,7 +105,7 @@ export async function readClusterFile(
   sources: PluginSources,
 ): Promise<readonly FacePlan[]> {
   const [, file = address, wanted] = fileAndFace.exec(address) ?? [];
-  const reader = new FaceReader(dirname(file), pluginsOf(sources));
+  const reader = new FaceReader(file, pluginsOf(sources));
   const document = Setting.parse(file, await readText(file));
   if (document.has("kind") && !document.has("faces")) {
     const reason = `${document.place}: this is a manifest, not a cluster file: pass it with -f, as in engenho serve ./data -f ${file}`;
@@ -95,12 +113,23 @@ export async function readClusterFile(
   }
   const root = document.fields(["faces"]);
   const plans: FacePlan[] = [];
-  for (const face of root.faces.items()) plans.push(await reader.read(face));
+  const items = root.faces.items();
+  for (const face of items) plans.push(await reader.read(face, items.length === 1));
   if (wanted === undefined) return plans;
   const plan = plans.find(({ declaration }) => declaration.name === wanted);
   if (plan !== undefined) return [plan];
   const names = plans.map(({ declaration }) => declaration.name).join(", ");
   throw new BackendError("not_found", `${file} has no face ${wanted}; it has ${names}`);
+}
+
+/** Like {@link readClusterFile}, for a command that works on one store. */
+export async function readOneFace(address: string, sources: PluginSources): Promise<FacePlan> {
+  const [face, ...others] = await readClusterFile(address, sources);
+  if (face !== undefined && others.length === 0) return face;
+  throw new BackendError(
+    "invalid_reference",
+    `${address} has several faces: name one, as in ${face?.address}`,
+  );
 }
 
 /** Reads the files in a face's `manifests` setting. */
@@ -110,6 +139,7 @@ export async function readFaceManifests(plan: FacePlan): Promise<readonly ReadMa
 }
 
 class FaceReader {
+  readonly #file: string;
   readonly #base: string;
   readonly #plugins: PluginRegistry;
   readonly #stores = new StoreTable();
@@ -117,12 +147,13 @@ class FaceReader {
   readonly #owners = new Map<string, Setting>();
   readonly #nextPorts = { kubernetes: defaultPort, etcd: defaultEtcdPort };
 
-  constructor(base: string, plugins: PluginRegistry) {
-    this.#base = base;
+  constructor(file: string, plugins: PluginRegistry) {
+    this.#file = file;
+    this.#base = dirname(file);
     this.#plugins = plugins;
   }
 
-  async read(face: Setting): Promise<FacePlan> {
+  async read(face: Setting, isOnly: boolean): Promise<FacePlan> {
     const { name, protocol, store, manifests, ...listening } = face.fields(
       ["name", "protocol", "store"],
       ["manifests", ...listenerKeys, ...listenerSwitches, ...etcdOnlyKeys],
@@ -137,8 +168,12 @@ class FaceReader {
         throw setting.error(`applies only to ${owners.join(" and ")} faces`);
     }
     const { place } = Object.values(listening)[0] ?? face;
+    const writer = JSON.stringify([hostname(), resolve(this.#file), name.text()]);
     return {
       declaration: declarers[served](name.text()),
+      address: isOnly ? this.#file : `${this.#file}#${name.text()}`,
+      writer: createHash("sha256").update(writer).digest("hex").slice(0, 16),
+      modifiedAt: statSync(this.#file).mtimeMs,
       store: { place: store.place, value: await this.#store(store, face) },
       manifests:
         manifests?.items().map((one) => ({ place: one.place, value: this.#path(one) })) ?? [],
@@ -194,13 +229,14 @@ class FaceReader {
     if (!store.isMapping) {
       const otherwise = await this.#address(store, face);
       const otherKinds = await at(store.place, () => otherKindsOf(otherwise.value, this.#plugins));
-      return { routes: [], otherwise, misplaced: "refuse", otherKinds };
+      return { routes: [], otherwise, retired: [], misplaced: "refuse", otherKinds };
     }
-    const mix = store.fields(["routes", "otherwise"], ["misplaced"]);
+    const mix = store.fields(["otherwise"], ["routes", "misplaced", "retired"]);
     const routes: RoutePlan[] = [];
-    for (const route of mix.routes.items()) {
+    for (const route of mix.routes?.itemsOrNone() ?? []) {
       const { kinds, namespaces, store: part } = route.fields(["store"], ["kinds", "namespaces"]);
-      if (!kinds && !namespaces) throw route.error("needs kinds or namespaces");
+      if (!kinds && !namespaces)
+        throw route.error("needs kinds or namespaces; to empty a store, list it under retired");
       routes.push({
         ...(kinds && {
           kinds: words(
@@ -220,10 +256,19 @@ class FaceReader {
       });
     }
     const misplaced = mix.misplaced?.oneOf(["refuse", "move"]) ?? "refuse";
-    return { routes, otherwise: await this.#address(mix.otherwise, face), misplaced };
+    const otherwise = await this.#address(mix.otherwise, face);
+    const inUse = [...routes.map((route) => route.store), otherwise];
+    const retired: PartPlan[] = [];
+    for (const item of mix.retired?.itemsOrNone() ?? []) {
+      const part = await this.#address(item, face);
+      const use = inUse.find(({ value }) => value === part.value);
+      if (use !== undefined) throw item.error(`is still in use at ${use.place}: remove it there`);
+      retired.push(part);
+    }
+    return { routes, otherwise, retired, misplaced };
   }
 
-  async #address(setting: Setting, face: Setting): Promise<Placed<StoreLocation>> {
+  async #address(setting: Setting, face: Setting): Promise<PartPlan> {
     const text = setting.text();
     if (isClusterFile(text)) throw setting.error("cannot be another cluster file");
     // `store: memory` would silently create a directory of that name.
@@ -233,7 +278,16 @@ class FaceReader {
       );
     protectAddress(text);
     const resolved = await at(setting.place, () => this.#plugins.resolve(text, this.#base));
-    return { place: setting.place, value: this.#stores.add(resolved, setting, face) };
+    const { scheme, plugin, location } = resolved;
+    return {
+      place: setting.place,
+      value: this.#stores.add(resolved, setting, face),
+      address: redactAddress(text),
+      source: {
+        text: scheme === "dir" ? absoluteDirectory(text, location) : text,
+        testing: plugin.testing,
+      },
+    };
   }
 
   #path(setting: Setting): string {
@@ -245,6 +299,12 @@ class FaceReader {
     if (owner !== face) throw setting.error(`is already used by the face at ${owner.place}`);
     this.#owners.set(key, face);
   }
+}
+
+/** Rewrites a directory's address so that it does not depend on the cluster file's place. */
+function absoluteDirectory(text: string, { key }: StoreLocation): string {
+  const parameters = /^dir:[^?]*(\?.*)$/.exec(text)?.[1] ?? "";
+  return `dir:${key.replaceAll(/[%?]/g, encodeURIComponent)}${parameters}`;
 }
 
 /** The protocols whose faces have a setting for their listener. */

@@ -56,8 +56,11 @@ export class Setting {
     return value;
   }
 
+  /** Accepts the words that Kubernetes' YAML reads as booleans. */
   boolean(): boolean {
-    return this.oneOf(["true", "false"]) === "true";
+    if (/^(?:true|yes|on)$/i.test(this.text())) return true;
+    if (/^(?:false|no|off)$/i.test(this.text())) return false;
+    throw this.error("must be one of true, false");
   }
 
   oneOf<const T extends string>(choices: readonly T[]): T {
@@ -81,6 +84,13 @@ export class Setting {
           this.#source.lineOf(item) ?? this.#line,
         ),
     );
+  }
+
+  /** Like `items`, for a list whose last item may have been removed. */
+  itemsOrNone(): readonly Setting[] {
+    const node = this.#node;
+    const isEmpty = Array.isArray(node) ? node.length === 0 : node === null || node === "";
+    return isEmpty ? [] : this.items();
   }
 
   fields<R extends string, O extends string = never>(

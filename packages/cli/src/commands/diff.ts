@@ -1,5 +1,6 @@
 /** `engenho diff`: compares two stores or snapshots. */
 
+import { withoutRecord } from "@engenho/faces/internal";
 import { decodeSnapshot, type SnapshotEntry } from "@engenho/sdk";
 import { isClusterFile } from "../cluster-file/read-cluster-file.ts";
 import { type Command, exactly, Findings, type Terminal } from "../command.ts";
@@ -7,6 +8,7 @@ import { type Difference, differences, summaryOf } from "../stores/differences.t
 import { isFile } from "../files/find-files.ts";
 import { openReader } from "../stores/open-reader.ts";
 import { warnOfDrift } from "../stores/open-store.ts";
+import { snapshotOf } from "../stores/store-reader.ts";
 import { withProgress } from "../terminal/progress.ts";
 import { at, readInput } from "../files/read-input.ts";
 import { counted } from "../terminal/table-text.ts";
@@ -35,7 +37,7 @@ export const diff: Command = {
       throw new Findings(
         `${counted(found.length, "difference")} (- only in ${from}, + only in ${to})`,
       );
-    terminal.log(`no differences in ${counted(first.length, "resource")}`);
+    terminal.log(`no differences in ${counted(withoutRecord(first).length, "resource")}`);
   },
 };
 
@@ -44,5 +46,7 @@ async function entriesOf(address: string, terminal: Terminal): Promise<readonly 
     return at(address, async () => decodeSnapshot(await readInput(address)));
   await using store = await openReader(terminal, address);
   warnOfDrift(terminal, store);
-  return decodeSnapshot(await withProgress(terminal, `reading ${address}`, () => store.snapshot()));
+  return decodeSnapshot(
+    await withProgress(terminal, `reading ${address}`, () => snapshotOf(store, address)),
+  );
 }

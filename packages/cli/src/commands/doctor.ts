@@ -16,7 +16,12 @@ import { type Command, Findings, type Terminal } from "../command.ts";
 import { openReader, useUrlAdvice, withLockAdvice } from "../stores/open-reader.ts";
 import { pluginsOf } from "../stores/plugins.ts";
 import { withProgress } from "../terminal/progress.ts";
-import { diagnosticLines, readinessOf, type StoreReader } from "../stores/store-reader.ts";
+import {
+  diagnosticLines,
+  missingSnapshots,
+  readinessOf,
+  type StoreReader,
+} from "../stores/store-reader.ts";
 import { isSuiteInstalled, suitePackage } from "../suite-package.ts";
 import { counted } from "../terminal/table-text.ts";
 import { unitLines } from "../units/unit-diagnostics.ts";
@@ -94,9 +99,12 @@ async function* examineFace(
   const record = (error: unknown): undefined =>
     void errors.push(withLockAdvice(error, useUrlAdvice));
   const manifests = await readFaceManifests(plan).catch(record);
+  const notes: Check[] = [];
+  const report = (line: string): void => void notes.push(["note", line]);
   await using store = await withProgress(terminal, `opening ${name}`, (onProgress) =>
-    openFace(plan, "read", onProgress),
+    openFace(plan, "read", { manifests: manifests ?? [], onProgress, report, onPreview: report }),
   ).catch(record);
+  yield* notes;
   yield* errors.map(problemOf);
   for (const problem of await checkRoutes(plan, store, manifests ?? [])) yield ["problem", problem];
   if (store !== undefined) yield* examineStore(name, store, terminal);
@@ -116,6 +124,8 @@ async function* examineStore(
   const resources = counted(diagnostics.counts.resources, "resource");
   yield ["ok", `${name}: ${resources}, durability ${durability}, ${sharing}`];
   for (const line of diagnosticLines(diagnostics, "warnings")) yield ["note", `${name}: ${line}`];
+  const noSnapshots = missingSnapshots(store);
+  if (noSnapshots !== undefined) yield ["note", `${name}: ${noSnapshots}`];
   const problems = [
     ...diagnostics.damaged.map(
       ({ where, reason }) =>
@@ -134,8 +144,9 @@ async function* examineStore(
     yield ["problem", `${name}: ${problem}`];
 
   // Finding the resources requires a snapshot, which a store with one of these problems cannot
-  // take.
-  if (problems.length > 0 || store.live === undefined || snapshot === "none") return;
+  // take. The snapshot of a mix also finds what another client has written to the wrong part.
+  if (problems.length > 0 || snapshot === "none") return;
+  if (store.live === undefined && !("parts" in diagnostics)) return;
   try {
     const unready = await withProgress(terminal, `checking ${name}`, (report) =>
       findUnready(store, unitProblems, report),

@@ -4,14 +4,18 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { dirname, extname, join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { parseArgs } from "node:util";
 import { BackendError } from "@engenho/sdk";
+import { isClusterFile, readOneFace } from "../cluster-file/read-cluster-file.ts";
 import { type Command, Findings, UsageError } from "../command.ts";
+import { distinctParts } from "../mix/parts.ts";
+import { testingOf } from "../mix/suite-plugin.ts";
 import { isSuiteInstalled, suitePackage } from "../suite-package.ts";
 
 export const runSuite: Command = {
   name: "test",
-  usage: "SUBJECT.ts...",
-  help: "run the conformance suite on your backend",
+  usage: "SUBJECT.ts | ADDRESS | cluster.yaml",
+  help: "run the conformance suite on your backend or mix",
   options: {},
   passesArguments: true,
   async run(values, _, { environment, untilInterrupted }) {
@@ -23,11 +27,12 @@ export const runSuite: Command = {
     }
     const main = fileURLToPath(import.meta.resolve(suitePackage));
     const program = join(dirname(main), `cli/bin${extname(main)}`);
+    const { args, env } = await withMixes(values, environment);
     // The suite needs its own process, because it handles signals and uncaught errors and calls
     // exit.
-    const child = spawn(process.execPath, [...process.execArgv, program, ...values], {
+    const child = spawn(process.execPath, [...process.execArgv, program, ...args], {
       stdio: "inherit",
-      env: environment,
+      env,
     });
     void untilInterrupted().then(() => child.kill());
     const [status] = await once(child, "exit");
@@ -35,3 +40,26 @@ export const runSuite: Command = {
     if (status !== 0) throw new Error("the suite did not finish");
   },
 };
+
+/** The suite cannot read cluster files, so each becomes an address of a plugin that can. */
+async function withMixes(
+  values: readonly string[],
+  environment: NodeJS.ProcessEnv,
+): Promise<{ readonly args: readonly string[]; readonly env: NodeJS.ProcessEnv }> {
+  // The command line of a driver program may end in the name of a YAML file.
+  const isProgram = values.some((value) => /^--exec(?:=|$)/.test(value));
+  const files = isProgram ? [] : values.filter((one) => !one.startsWith("-") && isClusterFile(one));
+  if (files.length === 0) return { args: values, env: environment };
+  const options = { backend: { type: "string", multiple: true } } as const;
+  const { backend = [] } = parseArgs({ args: [...values], options, strict: false }).values;
+  // The plugin opens the parts itself, and only the variable reaches it.
+  const backends = [environment["ENGENHO_BACKENDS"] ?? "", ...backend].join("\n");
+  const env = { ...environment, ENGENHO_BACKENDS: backends };
+  for (const file of files) {
+    const { store } = await readOneFace(file, { environment: env });
+    for (const part of distinctParts({ ...store.value, retired: [] })) testingOf(part);
+  }
+  const plugin = join(import.meta.dirname, `../mix/suite-plugin${extname(import.meta.filename)}`);
+  const args = values.map((value) => (files.includes(value) ? `mix:${value}` : value));
+  return { args: [...args, "--backend", `mix=${plugin}`], env };
+}

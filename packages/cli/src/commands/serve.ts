@@ -144,7 +144,7 @@ async function addressService(
     secureSetting: "--secure",
     faceOptions,
     listener,
-    open: () => openFor(terminal, address, "create"),
+    open: () => openFor(terminal, address, "create", { isServing: true }),
     listen: listenAsEtcd ?? ((store, more) => createKubeFace(store, { ...faceOptions, ...more })),
   };
 }
@@ -187,7 +187,7 @@ async function faceService(plan: FacePlan, terminal: Terminal): Promise<Service>
     secureSetting: '"secure: true"',
     faceOptions,
     listener: listener?.value ?? {},
-    open: () => openFaceFor(terminal, plan, "create", manifests),
+    open: () => openFaceFor(terminal, plan, "create", { manifests, isServing: true }),
     listen: async (store, more) =>
       etcd && listenAsEtcd
         ? at<Server>(etcd.place, () => listenAsEtcd(store, more))

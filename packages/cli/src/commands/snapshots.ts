@@ -1,7 +1,10 @@
 /** `engenho snapshot`, `restore` and `copy`: commands that read or replace a whole store. */
 
+import { withoutRecord } from "@engenho/faces/internal";
 import { BackendError, decodeSnapshot, encodeSnapshot } from "@engenho/sdk";
-import { skippedKindsOf, withSkippedKinds } from "@engenho/sdk/internal";
+import { mixRecordKind, skippedKindsOf, withSkippedKinds } from "@engenho/sdk/internal";
+import { isClusterFile } from "../cluster-file/read-cluster-file.ts";
+import { copyRecord } from "../mix/single-store.ts";
 import { type Command, exactly, type Options, type Terminal, UsageError } from "../command.ts";
 import { openReader, withLockAdvice } from "../stores/open-reader.ts";
 import { openFor, warnOfDrift } from "../stores/open-store.ts";
@@ -10,7 +13,7 @@ import { at, readInput } from "../files/read-input.ts";
 import { previewRestore } from "../restore/preview-restore.ts";
 import { runRestore, type Snapshot } from "../restore/run-restore.ts";
 import { isServerUrl } from "../server/connection.ts";
-import { diagnosticLines } from "../stores/store-reader.ts";
+import { diagnosticLines, snapshotOf } from "../stores/store-reader.ts";
 import { counted } from "../terminal/table-text.ts";
 import { unitLines } from "../units/unit-diagnostics.ts";
 import { visible } from "../terminal/visible.ts";
@@ -48,7 +51,7 @@ export const snapshot: Command = {
       await writeNewFile(file, bytes);
     }
     terminal.log(
-      `${counted(entries.length, "resource")} in ${file === "-" ? "standard output" : file}`,
+      `${counted(withoutRecord(entries).length, "resource")} in ${file === "-" ? "standard output" : file}`,
     );
   },
 };
@@ -92,14 +95,16 @@ export const copy: Command = {
 async function readSnapshot(address: string, terminal: Terminal): Promise<Snapshot> {
   await using store = await openReader(terminal, address);
   warnOfDrift(terminal, store);
-  const bytes = await withProgress(terminal, `reading ${address}`, () => store.snapshot());
+  const bytes = await withProgress(terminal, `reading ${address}`, () =>
+    snapshotOf(store, address),
+  );
   const entries = decodeSnapshot(bytes);
   const skippedKinds = diagnosticLines(store.diagnostics(), "skippedKinds");
   if (skippedKinds.length > 0) {
     const problem = `skipped the kinds that the user may not list in ${address}`;
     terminal.log(visible(`warning: ${problem}: ${skippedKinds.join(", ")}`));
   }
-  if (entries.length > 0) return { bytes, entries, skippedKinds };
+  if (withoutRecord(entries).length > 0) return { bytes, entries, skippedKinds };
   throw new BackendError("not_found", `${address} has no resources: check the address`);
 }
 
@@ -120,28 +125,38 @@ function checkTarget(address: string): void {
 
 async function fill(
   address: string,
-  source: Snapshot,
+  whole: Snapshot,
   options: Options,
   terminal: Terminal,
 ): Promise<void> {
   const isDryRun = options["dry-run"] === true;
-  await using store = await openFor(terminal, address, isDryRun ? "preview" : "create").catch(
-    (error: unknown) => {
-      throw withLockAdvice(error, "stop the server first");
-    },
-  );
+  const canReplace = options["replace"] === true;
+  const record = whole.entries.find(({ ref }) => ref.kind === mixRecordKind);
+  const entries = withoutRecord(whole.entries);
+  const source = record ? { ...whole, entries, bytes: encodeSnapshot(entries) } : whole;
+  const content = (count: number): string => `${address} already has ${counted(count, "resource")}`;
+  const isReplacing = canReplace || isDryRun;
+  const checkCount = (count: number): void => {
+    if (count === 0 || isReplacing) return;
+    const fix = "add --replace to overwrite or delete them, or --dry-run to list the changes";
+    throw new BackendError("conflict", `${content(count)}: ${fix}`);
+  };
+  await using store = await openFor(terminal, address, isDryRun ? "preview" : "create", {
+    restore: { snapshot: source.bytes, isReplacing, checkCount },
+  }).catch((error: unknown) => {
+    throw withLockAdvice(error, "stop the server first");
+  });
   const { resources, damaged } = store.diagnostics().counts;
-  const needsReplace = resources + damaged > 0 && options["replace"] !== true;
-  const content = `${address} already has ${counted(resources + damaged, "resource")}`;
+  const count = resources + damaged;
+  checkCount(count);
   if (isDryRun) {
     warnOfDrift(terminal, store);
     await previewRestore(store, source, terminal);
-    if (needsReplace) terminal.log(`${content}, so the real run requires --replace`);
-  } else if (needsReplace) {
-    const fix = "add --replace to overwrite or delete them, or --dry-run to list the changes";
-    throw new BackendError("conflict", `${content}: ${fix}`);
+    if (count > 0 && !canReplace)
+      terminal.log(`${content(count)}, so the real run requires --replace`);
   } else {
     await runRestore(store, address, source, terminal);
+    if (record && !isClusterFile(address)) await copyRecord(record, store);
     const diagnostics = store.diagnostics();
     for (const line of new Set([
       ...unitLines(diagnostics, "drift"),

@@ -53,7 +53,7 @@ export async function connect(
   manifests: readonly ReadManifest[] = [],
 ): Promise<Client> {
   if (isServerUrl(address)) return serverClient(address, terminal, mode);
-  const store = await openFor(terminal, address, mode, manifests).catch((error: unknown) => {
+  const store = await openFor(terminal, address, mode, { manifests }).catch((error: unknown) => {
     throw withLockAdvice(error, useUrlAdvice);
   });
   try {

@@ -12,7 +12,7 @@ import {
   type ResourceRef,
   type SnapshotEntry,
 } from "@engenho/sdk";
-import { isEtcdRecordKind } from "@engenho/sdk/internal";
+import { mixRecordKind, isEtcdRecordKind } from "@engenho/sdk/internal";
 
 export interface Difference {
   /** `removed` is only in the first snapshot, and `added` only in the second. */
@@ -59,6 +59,7 @@ export function differences(
   }
   for (const { ref } of unmatched.values()) found.push({ type: "removed", ref, fields: [] });
   return found
+    .filter(({ ref }) => ref.kind !== mixRecordKind)
     .filter(({ ref }) => exact || !isEtcdRecordKind(ref.kind))
     .sort((a, b) => compareReferences(a.ref, b.ref));
 }

@@ -6,6 +6,7 @@ import {
   type StoreBackend,
   type StoreLocation,
 } from "@engenho/sdk";
+import type { ReadManifest } from "../files/read-files.ts";
 import type { PluginSources } from "./plugins.ts";
 
 /** How a store is opened. */
@@ -34,6 +35,26 @@ export const defaultNamespace = "default";
  */
 export type OpenMode = "create" | "existing" | "read" | "preview";
 
+/** What the caller will do with a store. A mix must know that before it moves anything. */
+export interface OpenPurpose {
+  /** Manifests that the command is about to apply. */
+  readonly manifests?: readonly ReadManifest[];
+  readonly isServing?: boolean;
+  /** Set if the caller is a program, whose plans are unknown. */
+  readonly isProgram?: boolean;
+  readonly restore?: {
+    readonly snapshot: Uint8Array;
+    readonly isReplacing: boolean;
+    /** Throws if the command refuses a store with this many entries. */
+    readonly checkCount: (count: number) => void;
+  };
+  readonly onProgress?: OpenOptions["onProgress"];
+  /** Receives warnings, and a line for each change that opening makes. */
+  readonly report?: (line: string) => void;
+  /** Receives a line for each kind that has to move, before the move is checked. */
+  readonly onPreview?: (line: string) => void;
+}
+
 export async function openLocation(
   location: StoreLocation,
   mode: OpenMode,
@@ -49,7 +70,12 @@ export async function openLocation(
     });
   } catch (error) {
     if (mode !== "preview" || !BackendError.is(error, "not_found")) throw error;
-    // Declared exclusive, like a directory, so that it can be mixed with a shared store.
-    return createInMemoryBackend({ defaultNamespace, capabilities: { sharing: "exclusive" } });
+    return emptyStandIn();
   }
+}
+
+/** Takes the place of a store that does not exist. */
+export function emptyStandIn(): Promise<StoreBackend> {
+  // Declared exclusive, like a directory, so that it can be mixed with a shared store.
+  return createInMemoryBackend({ defaultNamespace, capabilities: { sharing: "exclusive" } });
 }

@@ -1,19 +1,15 @@
 /** Opens a single store or a face of a cluster file. */
 
-import { BackendError, redactAddress, type StoreBackend } from "@engenho/sdk";
+import { redactAddress, type StoreBackend, type StoreLocation } from "@engenho/sdk";
 import { checkRoutes } from "../cluster-file/check-routes.ts";
 import { openFace } from "../cluster-file/open-face.ts";
-import {
-  type FacePlan,
-  isClusterFile,
-  readClusterFile,
-} from "../cluster-file/read-cluster-file.ts";
+import { type FacePlan, isClusterFile, readOneFace } from "../cluster-file/read-cluster-file.ts";
 import type { Terminal } from "../command.ts";
-import { openLocation, type OpenMode, type OpenOptions } from "./open-options.ts";
+import { openLocation, type OpenMode, type OpenOptions, type OpenPurpose } from "./open-options.ts";
 import { otherKindsOf, withOtherKinds } from "./other-kinds.ts";
-import { pluginsOf, type PluginSources } from "./plugins.ts";
+import { pluginsOf } from "./plugins.ts";
 import { withProgress } from "../terminal/progress.ts";
-import type { ReadManifest } from "../files/read-files.ts";
+import { asSingleStore } from "../mix/single-store.ts";
 import { unitLines } from "../units/unit-diagnostics.ts";
 import { visible } from "../terminal/visible.ts";
 
@@ -29,34 +25,35 @@ import { visible } from "../terminal/visible.ts";
 export async function openStore(address: string, options: OpenOptions = {}): Promise<StoreBackend> {
   const writableMode = options.create === false ? "existing" : "create";
   const mode = options.readOnly === true ? "read" : writableMode;
-  if (isClusterFile(address))
-    return openFace(await onlyFace(address, options), mode, options.onProgress);
+  const purpose = { isProgram: true, onProgress: options.onProgress };
+  if (isClusterFile(address)) return openFace(await readOneFace(address, options), mode, purpose);
   const plugins = pluginsOf(options);
   const { location } = await plugins.resolve(address);
   const others = await otherKindsOf(location, plugins);
-  const store = await openLocation(location, mode, options.onProgress);
+  const store = await openSingle(address, location, mode, purpose);
   // A program gets the backend itself, until a command has created the store for its other kinds.
   return withOtherKinds(store, others, mode === "create" ? "existing" : mode, options.onProgress);
 }
 
-/**
- * Opens a store for a command, and shows progress and warnings.
- *
- * @param manifests Manifests that the command is about to apply.
- */
+/** Opens a store for a command, and shows progress and warnings. */
 export async function openFor(
   terminal: Terminal,
   address: string,
   mode: OpenMode,
-  manifests: readonly ReadManifest[] = [],
+  purpose: OpenPurpose = {},
 ): Promise<StoreBackend> {
   if (isClusterFile(address))
-    return openFaceFor(terminal, await onlyFace(address, terminal), mode, manifests);
+    return openFaceFor(terminal, await readOneFace(address, terminal), mode, purpose);
   const plugins = pluginsOf(terminal);
   const { location } = await plugins.resolve(address);
   const others = await otherKindsOf(location, plugins);
   return withProgress(terminal, `opening ${redactAddress(address)}`, async (onProgress) =>
-    withOtherKinds(await openLocation(location, mode, onProgress), others, mode, onProgress),
+    withOtherKinds(
+      await openSingle(address, location, mode, { ...purpose, onProgress }),
+      others,
+      mode,
+      onProgress,
+    ),
   );
 }
 
@@ -74,13 +71,13 @@ export async function openFaceFor(
   terminal: Terminal,
   plan: FacePlan,
   mode: OpenMode,
-  manifests: readonly ReadManifest[],
+  purpose: OpenPurpose,
 ): Promise<StoreBackend> {
   const store = await withProgress(terminal, `opening ${plan.declaration.name}`, (onProgress) =>
-    openFace(plan, mode, onProgress),
+    openFace(plan, mode, { ...purpose, onProgress, report: (line) => terminal.log(visible(line)) }),
   );
   try {
-    for (const problem of await checkRoutes(plan, store, manifests))
+    for (const problem of await checkRoutes(plan, store, purpose.manifests ?? []))
       terminal.log(visible(`warning: ${problem}`));
     return store;
   } catch (error) {
@@ -89,11 +86,13 @@ export async function openFaceFor(
   }
 }
 
-async function onlyFace(address: string, sources: PluginSources): Promise<FacePlan> {
-  const [face, ...others] = await readClusterFile(address, sources);
-  if (face !== undefined && others.length === 0) return face;
-  throw new BackendError(
-    "invalid_reference",
-    `${address} has several faces: name one, as in ${address}#${face?.declaration.name}`,
-  );
+async function openSingle(
+  text: string,
+  location: StoreLocation,
+  mode: OpenMode,
+  purpose: OpenPurpose,
+): Promise<StoreBackend> {
+  const address = redactAddress(text);
+  const plan = { place: address, value: location, address, source: { text } };
+  return asSingleStore(plan, await openLocation(location, mode, purpose.onProgress), purpose);
 }

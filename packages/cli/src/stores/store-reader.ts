@@ -44,3 +44,15 @@ export function diagnosticLines(
   const lines = diagnostics[field];
   return Array.isArray(lines) ? lines.map(String) : [];
 }
+
+/** Says why a mix has no snapshots, or returns undefined for every other store. */
+export function missingSnapshots(store: StoreReader): string | undefined {
+  if (store.capabilities.snapshot !== "none" || !("parts" in store.diagnostics())) return undefined;
+  return "this mix has no snapshots, because its parts cannot be read at one instant: back up each part at its own address";
+}
+
+export async function snapshotOf(store: StoreReader, address: string): Promise<Uint8Array> {
+  const problem = missingSnapshots(store);
+  if (problem !== undefined) throw new BackendError("unsupported", `${address}: ${problem}`);
+  return store.snapshot();
+}

@@ -34,6 +34,7 @@ export async function loadTargets(
       const subject = await addressSubject({ address: text, backends });
       targets.push({ subject, label: { address: redactAddress(text) } });
     } else {
+      refuseClusterFile(text);
       refuseMistypedSubcommand(text);
       refuseMissingDirectory(text);
       targets.push({ subject: await loadSubject(text), label: { module: shortPath(text) } });
@@ -58,6 +59,13 @@ function isAddress(text: string): boolean {
   if (!existsSync(join(text, "package.json"))) return true;
   throw new UsageError(
     `${text} is a package: name its subject module, or write dir:${text} to test the directory backend there`,
+  );
+}
+
+function refuseClusterFile(path: string): void {
+  if (!/\.ya?ml(?:#.*)?$/i.test(path)) return;
+  throw new UsageError(
+    `${path} is not a module: to test a cluster file's mix, run engenho test ${path}`,
   );
 }
 

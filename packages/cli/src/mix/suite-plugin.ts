@@ -1,0 +1,73 @@
+/**
+ * The plugin through which `engenho test` gives a cluster file's mix to the suite. It opens only
+ * scratch stores: `mix:cluster.yaml#shop?scratch=NAME` has one in place of each part.
+ */
+
+import { BackendError, type BackendPlugin, type PluginTesting } from "@engenho/sdk";
+import { type FacePlan, type PartPlan, readOneFace } from "../cluster-file/read-cluster-file.ts";
+import { pluginsOf } from "../stores/plugins.ts";
+import { MixOpener } from "./open-mix.ts";
+import { distinctParts, Parts } from "./parts.ts";
+
+export const plugin: BackendPlugin = {
+  version: 1,
+  parse: (address) => ({
+    key: address,
+    async open({ create }) {
+      const parts = new Parts((await scratchMix(address)).face);
+      try {
+        await parts.open("existing");
+        return await new MixOpener(parts, create ? "create" : "existing", {
+          isProgram: true,
+        }).open();
+      } catch (error) {
+        await parts.close();
+        throw error;
+      }
+    },
+  }),
+  testing: {
+    scratch: (address, name) => `${address}?scratch=${name}`,
+    destroy: async (address) => (await scratchMix(address)).destroy(),
+  },
+};
+
+interface ScratchMix {
+  readonly face: FacePlan;
+  destroy(): Promise<void>;
+}
+
+/** @throws BackendError `unsupported` if the part's backend has no scratch stores. */
+export function testingOf({ place, address, source }: PartPlan): PluginTesting {
+  if (source.testing !== undefined) return source.testing;
+  const problem = `${address} has no scratch stores, so the suite cannot test this mix`;
+  throw new BackendError("unsupported", `${place}: ${problem}: test a file without that part`);
+}
+
+async function scratchMix(address: string): Promise<ScratchMix> {
+  const [, file, name] = /^[^:]+:(.+)\?scratch=([a-z0-9-]+)$/.exec(address) ?? [];
+  if (file === undefined) throw new BackendError("unsupported", "only the suite can open mix:");
+  const face = await readOneFace(file, {});
+  const plan = { ...face.store.value, retired: [] };
+  const originals = distinctParts(plan);
+  const scratches = new Map<PartPlan["value"], PartPlan>();
+  for (const [index, part] of originals.entries()) {
+    const text = testingOf(part).scratch(part.source.text, `${name}-${index}`);
+    // `destroy` has no base directory, so relative paths start from the working directory here too.
+    const { location } = await pluginsOf({}).resolve(text);
+    if (location.private !== true && originals.some(({ value }) => value.key === location.key)) {
+      const problem = `testing.scratch() of ${part.address} returned a store of the mix itself`;
+      throw new BackendError("unsupported", `${problem}: it must return a separate one`);
+    }
+    scratches.set(part.value, { ...part, value: location, source: { ...part.source, text } });
+  }
+  const scratchOf = ({ value }: PartPlan): PartPlan => scratches.get(value) as PartPlan;
+  const routes = plan.routes.map((route) => ({ ...route, store: scratchOf(route.store) }));
+  const value = { ...plan, routes, otherwise: scratchOf(plan.otherwise) };
+  return {
+    face: { ...face, store: { ...face.store, value } },
+    async destroy() {
+      for (const part of scratches.values()) await testingOf(part).destroy(part.source.text);
+    },
+  };
+}

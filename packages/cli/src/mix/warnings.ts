@@ -1,0 +1,66 @@
+/** What a user should know about a mix that opens. */
+
+import type { OpenPurpose } from "../stores/open-options.ts";
+import { counted } from "../terminal/table-text.ts";
+import type { Identity } from "./identify.ts";
+import { sharingProblem } from "./moves.ts";
+import type { Parts } from "./parts.ts";
+
+const namespaceName = /^[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?$/;
+
+export function warningsAtStart(
+  parts: Parts,
+  identity: Identity,
+  { isServing }: OpenPurpose,
+): readonly string[] {
+  const problems = [
+    sharingProblem(parts, identity) ?? [],
+    invalidNamespaces(parts),
+    isServing ? localLeases(parts) : [],
+  ];
+  const retired = parts.retired.map(({ address, absence }) =>
+    absence === undefined
+      ? `the retired part ${address} is empty, and can be removed from the file`
+      : `warning: the retired part ${address} does not exist: correct its address, or remove it from the file`,
+  );
+  return [...problems.flat().map((problem) => `warning: ${problem}`), ...retired];
+}
+
+/** A command's own memory is gone a moment after the command has reported success. */
+export function warningsAtClose({ routed }: Parts, { isServing }: OpenPurpose): readonly string[] {
+  if (isServing) return [];
+  return routed
+    .filter(({ plan, isEmpty }) => plan.value.private === true && !isEmpty)
+    .map(
+      ({ store, address }) =>
+        `warning: ${counted(store.resourceCount(), "resource")} routed to ${address} will be lost when this command exits`,
+    );
+}
+
+/** Other protocols have other rules for namespaces. */
+function invalidNamespaces({ face, plan }: Parts): readonly string[] {
+  if (face.declaration.kind.protocol !== "kubernetes") return [];
+  return plan.routes.flatMap(({ namespaces = [], store }) =>
+    namespaces
+      .filter((namespace) => !namespaceName.test(namespace))
+      .map(
+        (namespace) =>
+          `${store.place}: ${namespace} is not a Kubernetes namespace: use lower-case letters, digits and -`,
+      ),
+  );
+}
+
+/** Servers and controllers exclude each other through Leases in kube-system. */
+function localLeases(parts: Parts): readonly string[] {
+  const { routes, otherwise } = parts.plan;
+  const route = routes.find(
+    ({ kinds, namespaces }) =>
+      (kinds?.some(({ value }) => value === "Lease") ?? true) &&
+      (namespaces?.includes("kube-system") ?? true),
+  );
+  const shared = parts.of(otherwise);
+  if (route === undefined || parts.of(route.store).isShared || !shared.isShared) return [];
+  return [
+    `a second server on ${shared.address} would not see the locks in ${route.store.address}: run only one, or keep Leases in the shared part`,
+  ];
+}

@@ -1,0 +1,195 @@
+/** Mixes with parts in a real etcd, which other servers use too. */
+
+import { execFile } from "node:child_process";
+import { promisify } from "node:util";
+import { readdir } from "node:fs/promises";
+import { connect, createServer, type AddressInfo, type Socket } from "node:net";
+import { once } from "node:events";
+import { plugin } from "@engenho/backend-raft";
+import { etcd, type EtcdCluster, serverForTests, startEtcd } from "@engenho/testbed";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { openStore } from "../../src/index.ts";
+import { bin, configMap, engenho, filled, names, start, temporaryDirectory } from "../support.ts";
+import { both, secret, siteWith } from "./site.ts";
+
+const server = await serverForTests(etcd);
+
+/** Loopback would hide the races between two servers. */
+function passOnLate(from: Socket, to: Socket): void {
+  from.setNoDelay();
+  from.on("data", (chunk) => setTimeout(() => to.write(chunk), 2));
+  from.on("error", () => {}).on("close", () => to.destroy());
+}
+
+async function serve(...args: readonly string[]) {
+  const command = start(["serve", ...args]);
+  return { ...command, url: await command.shows(/is at (\S+),/) };
+}
+
+function big(kind: string, name: string): Uint8Array {
+  return Buffer.from(
+    JSON.stringify({ apiVersion: "v1", kind, metadata: { name }, text: "x".repeat(2_000_000) }),
+  );
+}
+
+describe.skipIf(server === undefined)("a mix on etcd", () => {
+  let cluster: EtcdCluster;
+  const relay = createServer((client) => {
+    const upstream = connect(Number(new URL(cluster.endpoints[0] ?? "").port), "127.0.0.1");
+    passOnLate(client, upstream);
+    passOnLate(upstream, client);
+  });
+  const at = (prefix: string): string =>
+    `etcd://127.0.0.1:${(relay.address() as AddressInfo).port}/${prefix}`;
+  const secretsIn = (prefix: string, otherwise = "./rest") => ({
+    routes: [{ kinds: ["Secret"], store: at(prefix) }],
+    otherwise,
+    misplaced: "move",
+  });
+
+  beforeAll(async () => {
+    if (server !== undefined) cluster = await startEtcd({ server, size: 1 });
+    await once(relay.listen(0, "127.0.0.1"), "listening");
+  });
+  afterAll(async () => {
+    relay.close();
+    await cluster.close();
+  });
+
+  test.each(["address", "file", "mix"])(
+    "a server on an outdated %s stops, and reports no deletes",
+    async (form) => {
+      const main = at(form);
+      const old = await siteWith(
+        form === "mix"
+          ? { routes: [{ kinds: ["Event"], store: "./events" }], otherwise: main }
+          : main,
+      );
+      const args = form === "address" ? [main, "-p", "0"] : [old.file];
+      const first = await serve(...args);
+      const watch = await fetch(`${first.url}/api/v1/secrets?watch=true`);
+      let events = "";
+      const reading = (async () => {
+        for await (const chunk of watch.body ?? []) events += Buffer.from(chunk).toString();
+      })().catch(() => {});
+
+      const next = await siteWith(secretsIn(`${form}-secrets`, main), "");
+      await serve(next.file);
+      expect(await first.ended).toMatchObject({
+        status: 1,
+        stderr: expect.stringContaining("has changed the routes"),
+      });
+      await reading;
+      expect(events).toContain("ADDED");
+      expect(events).not.toContain("DELETED");
+      expect(await old.refusal("serve", ...args)).toContain(`${form}-secrets`);
+      expect(await next.shown()).toBe(both);
+    },
+  );
+
+  test("the old file of a rolling change moves nothing back, unless it is saved again", async () => {
+    const store = secretsIn("rolling-secrets", at("rolling"));
+    const old = await siteWith(store);
+    await siteWith({ ...store, routes: [{ ...store.routes[0], kinds: ["Secret", "ConfigMap"] }] });
+    expect(await old.refusal()).toContain("has replaced these routes");
+    await old.route(store);
+    expect((await engenho("serve", old.file)).stderr).toContain("ConfigMap: moved 1");
+  });
+
+  test("a server stops when a part is emptied, and does not start again", async () => {
+    const site = await siteWith(secretsIn("emptied"));
+    const running = await serve(site.file);
+    await plugin.testing?.destroy(at("emptied"));
+    expect((await running.ended).status).toBe(1);
+    expect(await site.refusal()).toContain(`${at("emptied")} is missing`);
+  });
+
+  test("replicas with their own Events start together, and never give out one node port twice", async () => {
+    const { routes, otherwise } = secretsIn("replica-secrets", at("replicas"));
+    const store = { routes: [{ kinds: ["Event"], store: "./events" }, ...routes], otherwise };
+    const sites = [await siteWith(store, ""), await siteWith(store, ""), await siteWith(store, "")];
+    const replicas = await Promise.all(sites.map(({ file }) => serve(file)));
+    for (let nodePort = 30_000; nodePort < 30_005; nodePort++) {
+      const creating = replicas.map(async ({ url }, index) => {
+        const spec = { type: "NodePort", ports: [{ port: 80, nodePort }] };
+        const body = JSON.stringify({
+          apiVersion: "v1",
+          kind: "Service",
+          metadata: { name: `s${nodePort}-${index}` },
+          spec,
+        });
+        const headers = { "content-type": "application/json" };
+        return (
+          await fetch(`${url}/api/v1/namespaces/default/services`, {
+            method: "POST",
+            headers,
+            body,
+          })
+        ).status;
+      });
+      expect((await Promise.all(creating)).sort((a, b) => a - b)).toEqual([201, 422, 422]);
+    }
+    for (const replica of replicas)
+      expect(await replica.stop()).toMatchObject({
+        status: 0,
+        stderr: expect.not.stringContaining("warning"),
+      });
+  });
+
+  test("a backup and doctor notice an object that was written to the wrong part", async () => {
+    const site = await siteWith(secretsIn("stray"));
+    const { url } = await serve(site.file);
+    await filled(at("stray"), configMap("stray"));
+    expect(await site.refusal("snapshot", url, site.path("saved"))).toContain(
+      "ConfigMap default/stray",
+    );
+    expect(await site.refusal("doctor", url)).toContain("ConfigMap default/stray");
+  });
+
+  test("an object that is too large for its new part stops the move before it begins", async () => {
+    const site = await siteWith("./rest", secret("a") + secret("z"));
+    {
+      await using store = await openStore(site.file);
+      await store.apply("json", big("Secret", "m"));
+    }
+    await site.route(secretsIn("small"));
+    expect(await site.refusal()).toContain(
+      `Secret default/m cannot be moved from ./rest to ${at("small")}`,
+    );
+    await site.route("./rest");
+    expect(await names("secrets", site.file)).toBe("secret/a\nsecret/m\nsecret/z");
+  });
+
+  test("the size limit is that of the object's own part", async () => {
+    await using store = await openStore((await siteWith(secretsIn("limits"))).file);
+    await store.apply("json", big("ConfigMap", "large"));
+    await store.restore(await store.snapshot());
+    expect(store.resourceCount()).toBe(3);
+    await expect(store.apply("json", big("Secret", "large"))).rejects.toMatchObject({
+      code: "too_large",
+    });
+  });
+
+  test("a mix without snapshots says to back up each part", async () => {
+    const site = await siteWith({
+      routes: [{ namespaces: ["ci"], store: at("ci") }],
+      otherwise: at("others"),
+    });
+    expect(await site.refusal("snapshot", site.file, site.path("saved"))).toContain(
+      "back up each part",
+    );
+    expect((await engenho("doctor", site.file)).stdout).toContain("back up each part");
+  });
+
+  test("engenho test runs the suite on scratch stores with the file's routes", async () => {
+    const site = await siteWith(secretsIn("tested"));
+    const before = await readdir(site.root, { recursive: true });
+    const args = [bin, "test", `${site.file}#shop`, "--filter", "/CORE-001|SNAP-001/"];
+    const { stdout } = await promisify(execFile)(process.execPath, args, {
+      cwd: await temporaryDirectory(),
+    });
+    expect(stdout).toMatch(/snapshot +conformant +[1-9]/);
+    expect(await readdir(site.root, { recursive: true })).toEqual(before);
+    expect(await site.shown()).toBe(both);
+  });
+});
