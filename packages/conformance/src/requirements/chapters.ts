@@ -38,4 +38,5 @@ function shouldOf(must: Must): Must {
 }
 
 export const coreShould: Must = shouldOf(coreMust);
+export const concurrencyShould: Must = shouldOf(concurrencyMust);
 export const externalShould: Must = shouldOf(externalMust);

@@ -20,7 +20,15 @@ export function hasVerb(verb: Capabilities["verbs"][number]): Condition {
 
 /** The subject has this hook. */
 export function hasHook(
-  hook: "reopen" | "openExisting" | "crash" | "fail" | "outside" | "endpoint" | "compact",
+  hook:
+    | "reopen"
+    | "openExisting"
+    | "crash"
+    | "fail"
+    | "outside"
+    | "endpoint"
+    | "compact"
+    | "restart",
 ): Condition {
   return condition(`the subject has \`${hook}\``, (_, subject) => subject[hook] !== undefined);
 }

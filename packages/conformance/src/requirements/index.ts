@@ -1,7 +1,6 @@
 /** Every requirement of contract 1. */
 
 import { concurrencyHistoryRequirements } from "./concurrency/histories.ts";
-import { lostReplyRequirements } from "./concurrency/lost-replies.ts";
 import { concurrencyStressRequirements } from "./concurrency/stress.ts";
 import { abortRequirements } from "./core/abort.ts";
 import { applyRequirements } from "./core/apply.ts";
@@ -33,6 +32,8 @@ import { outageRequirements } from "./external/outages.ts";
 import { rollbackRequirements } from "./external/rollback.ts";
 import { externalStressRequirements } from "./external/stress.ts";
 import { externalWriteRequirements } from "./external/writes.ts";
+import { networkRequirements } from "./faults/network.ts";
+import { faultRecoveryRequirements } from "./faults/recovery.ts";
 import type { Requirement } from "./requirement.ts";
 import { snapshotEncodingRequirements } from "./snapshot/encodings.ts";
 import { snapshotRejectionRequirements } from "./snapshot/rejections.ts";
@@ -77,7 +78,8 @@ export const requirements: readonly Requirement[] = [
   ...lostLockRequirements,
   ...openingRequirements,
   ...optionalMethodRequirements,
-  ...lostReplyRequirements,
+  ...networkRequirements,
+  ...faultRecoveryRequirements,
   ...compactionRequirements,
   ...outageRequirements,
   ...rollbackRequirements,

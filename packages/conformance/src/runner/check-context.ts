@@ -56,6 +56,10 @@ export interface Instance extends Endable {
   rollBackTo?(image: Instance, clearsFirst: boolean): Promise<StoreBackend>;
   /** Breaks the connections of the open handles, with the relay and the subject's `disconnect`. */
   disconnect?(): Promise<(() => Promise<void>) | void>;
+  /** Records a fault that the check is about to cause with the relay. */
+  recordFault?(description: string): void;
+  /** Restarts the server, as the subject's `restart` does. The requirement must run alone. */
+  restart?(): Promise<void>;
   /** Discards the system's change history, as the subject's `compact` does. */
   compact?(): Promise<void>;
   /** Makes the underlying system fail permanently. */
@@ -100,6 +104,8 @@ export interface CheckContext extends Instance {
    * relay.
    */
   openRelayed?(onStep?: StepListener): Promise<Instance>;
+  /** Like `openRelayed`, but opens nothing: the store's first `reopen` must create it. */
+  prepareRelayed?(): Promise<Instance>;
   /** Opens fresh stores whose directories and names start with that of the first one. */
   openRelated?(): Promise<readonly Instance[]>;
   /** Calls the subject's `openExisting`, each time for the same store, which was never created. */

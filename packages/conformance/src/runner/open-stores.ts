@@ -1,6 +1,6 @@
 /** Owns the stores that one requirement opens, and closes and removes all of them. */
 
-import type { StoreBackend } from "@engenho/sdk";
+import type { StoreBackend, TcpEndpoint } from "@engenho/sdk";
 import { CallLog } from "./timing/call-log.ts";
 import { CannotRunError } from "./results/cannot-run-error.ts";
 import type { Instance, StepListener } from "./check-context.ts";
@@ -82,16 +82,27 @@ export class OpenStores {
   async openRelayed(onStep?: StepListener): Promise<Instance> {
     const { endpoint } = this.#subject;
     if (endpoint === undefined) return await this.openFresh(onStep);
-    const { host, port } = endpoint;
-    // The relay's sockets are not the backend's leaks.
-    const relay = await runOutsideScopes(() => startRelay({ host, port }));
-    if (this.#ended) await relay.close();
-    else this.#relays.push(relay);
+    const relay = await this.#startRelay(endpoint);
     const instance = await this.#openInstance({ ...this.#fresh(), relay }, onStep);
     if (relay.accepted > 0) return instance;
     throw new SkipSignal(
       "the store names an endpoint, but open() did not connect to the relay that it was given as `endpoint`",
     );
+  }
+
+  /** Returns a store that has no handle yet, so that a check can disturb its creation. */
+  async prepareRelayed(): Promise<Instance> {
+    const { endpoint } = this.#subject;
+    if (endpoint === undefined) throw new SkipSignal("the subject has no endpoint");
+    return await this.#openInstance({ hook: "open", relay: await this.#startRelay(endpoint) });
+  }
+
+  async #startRelay({ host, port }: TcpEndpoint): Promise<Relay> {
+    // The relay's sockets are not the backend's leaks.
+    const relay = await runOutsideScopes(() => startRelay({ host, port }));
+    if (this.#ended) await relay.close();
+    else this.#relays.push(relay);
+    return relay;
   }
 
   /** Opens fresh stores whose directories, and so their names, start with that of the first one. */

@@ -95,6 +95,7 @@ export async function checkRequirement(
     findings.addTimeouts("close", closing.late, measureSlowness);
     findings.add("close", closing.problems);
   }
+  findings.addJudgements(calls.history);
   // A check that timed out may still be running, so its handles are not leaks.
   if (ending !== timedOut) findings.add("leak", await findLeaks(scope, () => stores.openFiles()));
   findStrayErrors(scope, findings);
@@ -218,6 +219,7 @@ function createContext(
     hasSteps: prepared.subject.steps === true,
     openAnother: (onStep) => stores.openFresh(onStep),
     openRelayed: (onStep) => stores.openRelayed(onStep),
+    prepareRelayed: () => stores.prepareRelayed(),
     openRelated: () => stores.openRelated(),
     openMissing: () => stores.openMissing(),
     // Both are recorded before throwing, so that a check which catches the signal cannot pass.

@@ -35,6 +35,8 @@ export const slowIds: readonly string[] = [
   "CORE-118",
   "CORE-027",
   "CONC-014",
+  "CORE-121",
+  "EXT-020",
   "EXT-014",
   "WATCH-020",
   "SNAP-015",

@@ -42,7 +42,8 @@ type OpeningHook = "open" | "reopen" | "openExisting" | "crash" | "cutPower" | "
 /** How a store gets its first handle. */
 export interface Opening {
   readonly hook: OpeningHook;
-  readonly open: (context: StoreContext) => Promise<StoreBackend>;
+  /** Without it, the store has no handle until `reopen`. */
+  readonly open?: (context: StoreContext) => Promise<StoreBackend>;
   /** For a crash image, the history of the store that it is taken from. */
   readonly original?: StoreHistory;
   /** The relay that the first handle connects through, also after a reopen. */
@@ -82,6 +83,7 @@ export class StoreInstance implements Instance {
   /** Opens the first handle. Only `left` works before this. */
   async open({ hook, open, relay }: Opening): Promise<this> {
     this.#relay = relay;
+    if (open === undefined) return this;
     this.#backend = await this.#owner.track(this.#history, hook, () => open(this.#firstContext));
     return this;
   }
@@ -171,6 +173,16 @@ export class StoreInstance implements Instance {
     return () => history.hook("reconnect", [], reconnect);
   }
 
+  recordFault(description: string): void {
+    this.#history.hook("networkFault", [description], () => {});
+  }
+
+  async restart(): Promise<void> {
+    const { subject } = this.#owner;
+    if (subject.restart === undefined) throw new SkipSignal("the subject has no restart()");
+    await this.#history.hook("restart", [], () => subject.restart?.(this.#context));
+  }
+
   async rollBackTo(image: Instance, clearsFirst: boolean): Promise<StoreBackend> {
     const copy = this.#crashHook("crash");
     const { directory } = this.#context;
@@ -227,8 +239,10 @@ export class StoreInstance implements Instance {
   async #replace(way: "open" | "reopen"): Promise<StoreBackend> {
     const { subject } = this.#owner;
     const open = way === "open" ? subject.open.bind(subject) : this.#reopenHook();
-    await this.backend.close();
-    this.#owner.forget(this.backend);
+    if (this.#backend !== undefined) {
+      await this.#backend.close();
+      this.#owner.forget(this.#backend);
+    }
     // A write that `close` stopped waiting for may still hold the lock. Retry for a minute.
     for (let left = this.#owner.calls.hasGivenUp ? 600 : 0; ; left--, await sleep(100)) {
       const opening = this.#owner.track(this.#history, way, () => open(this.#firstContext));

@@ -121,6 +121,12 @@ export interface PluginTesting {
    * gaps are noticed.
    */
   compact?(address: string): Promise<void>;
+  /**
+   * Stops the server of a scratch store and starts it again, at the same address and with its data.
+   * Resolves once it accepts requests. It interrupts every client of the server, so offer it only
+   * for a server that exists for tests.
+   */
+  restart?(address: string): Promise<void>;
   /** Removes a scratch store completely. A store that does not exist is not an error. */
   destroy(address: string): Promise<void>;
   /**

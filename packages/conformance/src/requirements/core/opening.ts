@@ -1,23 +1,16 @@
-/** CORE-026 to CORE-028: opens that fail, and closes that follow at once. */
+/** CORE-026 and CORE-028: opens that fail, and closes that follow at once. */
 
-import { BackendError, type StoreBackend } from "@engenho/sdk";
-import { assertEqual, assertRejects, rejection } from "../../checkers/assertions.ts";
-import { feedOf, interrupt, interruptStages, reopenAfterFault } from "../../checkers/outages.ts";
-import { applyAtOnce, applyNamed } from "../../fixtures/apply-manifests.ts";
-import { fixturesOf } from "../../fixtures/fixtures.ts";
+import type { StoreBackend } from "@engenho/sdk";
+import { assertRejects, rejection } from "../../checkers/assertions.ts";
+import { applyNamed } from "../../fixtures/apply-manifests.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
-import { isQuickMode } from "../../runner/check-settings.ts";
-import {
-  hitLimit,
-  resultTimeoutMs,
-  withRecoveryTimeout,
-} from "../../runner/timing/result-timeout.ts";
+import { feedOf } from "../../runner/history/fault-judge.ts";
+import { hitLimit, resultTimeoutMs } from "../../runner/timing/result-timeout.ts";
 import { throughRelay } from "../../scenarios/index.ts";
 import { notApplicable } from "../../scenarios/not-applicable.ts";
 import { wait } from "../../scenarios/pause.ts";
-import { allOf } from "../applicability.ts";
 import { coreMust } from "../chapters.ts";
-import { canDisconnect, declares, hasHook, outlivesHandle } from "../conditions.ts";
+import { declares, hasHook } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
 
 export const openingRequirements: readonly Requirement[] = [
@@ -29,15 +22,6 @@ export const openingRequirements: readonly Requirement[] = [
     fix: "Look for the store before you create anything. Close the connection if anything throws before `createBackend` has the Driver.",
     appliesTo: hasHook("openExisting"),
     check: missingStoresStayMissing,
-  }),
-  coreMust({
-    id: "CORE-027",
-    title:
-      "If the connection breaks while a store opens, the open rejects and releases everything, or the handle has every resource.",
-    why: "A load that mistakes an error for the end of the data makes resources look deleted.",
-    fix: "Let errors of `load` propagate, including those that end an iteration. Close connections and release the lock when opening fails.",
-    appliesTo: allOf(canDisconnect, outlivesHandle),
-    check: throughRelay(interruptedOpensAreComplete),
   }),
   coreMust({
     id: "CORE-028",
@@ -67,38 +51,6 @@ async function missingStoresStayMissing(context: CheckContext): Promise<void> {
   );
 }
 
-/** A handshake can take several requests before the load begins. */
-const mostRequestsOfOpen = 24;
-
-async function interruptedOpensAreComplete(context: CheckContext): Promise<void> {
-  const store = await context.openAnother();
-  const fixtures = fixturesOf(store.backend);
-  // More than the smallest common page, so that the connection can break between two pages.
-  const length = isQuickMode(context.lives) ? 3 : 110;
-  const names = Array.from({ length }, (_, i) => `kept-${1_000 + i}`);
-  await applyAtOnce(
-    store.backend,
-    names.map((name) => fixtures.manifest({ name })),
-  );
-  // Without durability, a shared store may end with its last handle.
-  if (context.capabilities.durability === "none") await store.openAgain();
-
-  const stages = store.relay === undefined ? interruptStages : mostRequestsOfOpen;
-  for (let stage = 0; stage < stages; stage++) {
-    await store.backend.close();
-    const { call, when, isBeyondEnd } = await interrupt(store, stage, () => store.reopen());
-    const failure = await withRecoveryTimeout(rejection(call), `an open ${when} did not settle`);
-    if (failure !== undefined) await reopenAfterFault(store);
-    const listing = store.backend.list(fixtures.kind, undefined, fixtures.format);
-    // An error is honest. Only a wrong result is not.
-    if (!BackendError.is((await rejection(listing))?.value)) {
-      const found = (await listing).items.map(({ ref }) => ref.name);
-      assertEqual(found, names, `the resources after an open ${when}`);
-    }
-    if (isBeyondEnd) return;
-  }
-}
-
 async function streamsEndOnAbort(context: CheckContext): Promise<void> {
   if (context.backend.diagnostics()["feed"] === undefined)
     notApplicable(context, "the backend does not report on a Driver's change stream");
@@ -117,8 +69,9 @@ async function streamsEndOnAbort(context: CheckContext): Promise<void> {
 
   // A subject's `disconnect` may hold the stream by means that no driver could abort.
   if (idle.relay === undefined) return;
-  const { backend, relay } = await context.openAnother();
-  relay?.block();
+  const blocked = await context.openAnother();
+  blocked.recordFault?.("the server is unreachable");
+  blocked.relay?.block();
   await wait(100);
-  await close(backend, "while the server was unreachable");
+  await close(blocked.backend, "while the server was unreachable");
 }

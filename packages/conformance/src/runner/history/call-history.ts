@@ -2,8 +2,9 @@
  * Records every call, hook and watch event of a requirement's stores, for the trace of a failure.
  */
 
-import type { ResourceList } from "@engenho/sdk";
+import type { ResourceList, WatchEvent } from "@engenho/sdk";
 import { captureArgument, captureResult } from "./capture.ts";
+import { FaultJudge, Judgements } from "./fault-judge.ts";
 import type { HistoryEntry } from "./history-entry.ts";
 import { rememberResult, suspectOf } from "./suspects.ts";
 
@@ -27,6 +28,7 @@ const maxEntries = 10_000;
 export class CallHistory {
   /** The number of the running scenario's current step. */
   step = 0;
+  readonly judgements: Judgements = new Judgements();
   #time = 0;
   #lastActive: StoreHistory | undefined;
   readonly #abandoned = { from: Infinity, to: 0 };
@@ -89,6 +91,7 @@ export class StoreHistory {
   /** The store that this one is a crash image of. */
   readonly original: StoreHistory | undefined;
   readonly createdAt: number;
+  readonly judge: FaultJudge;
   entries: HistoryEntry[] = [];
   /** The number of entries that were dropped to bound memory. */
   forgotten = 0;
@@ -98,6 +101,7 @@ export class StoreHistory {
   constructor(clock: CallHistory, original?: StoreHistory) {
     this.#clock = clock;
     this.original = original;
+    this.judge = new FaultJudge(clock.judgements);
     this.createdAt = clock.position.time;
   }
 
@@ -122,6 +126,7 @@ export class StoreHistory {
       aborted: isAborted(args) ? "before" : undefined,
     };
     this.entries.push(entry);
+    this.judge.started(name);
     return entry;
   }
 
@@ -130,7 +135,12 @@ export class StoreHistory {
     entry.settledAt = this.#clock.tick(this);
     entry.isRejected = isRejected;
     if (isAborted(entry.args)) entry.aborted ??= "during";
-    if (isRejected) this.#clock.markRejection(result, this);
+    if (isRejected) {
+      this.#clock.markRejection(result, this);
+      this.judge.rejected(entry, result);
+    } else if (entry.type === "event") {
+      this.judge.delivered(entry, result as WatchEvent | undefined);
+    }
     if (entry.type === "open" && !isRejected) return;
     entry.result = isRejected ? result : captureResult(entry.name, result);
     if (isRejected) return;

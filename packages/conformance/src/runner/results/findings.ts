@@ -3,7 +3,7 @@
 import { AssertionError } from "node:assert";
 import { BackendError } from "@engenho/sdk";
 import { causeChain, errorDetails, errorLine } from "./error-line.ts";
-import type { HistoryPosition } from "../history/call-history.ts";
+import type { CallHistory, HistoryPosition } from "../history/call-history.ts";
 import type { MeasureSlowness } from "../leaks/requirement-scope.ts";
 import { NotApplicableSignal, InconclusiveSignal, skipIn } from "./skip-signal.ts";
 import { ScenarioError } from "./scenario-error.ts";
@@ -90,6 +90,20 @@ export class Findings {
     const isQuoted = (error: Error): boolean =>
       problem.includes(BackendError.is(error) ? error.reason : error.message);
     return [...starved].find(([error]) => isQuoted(error))?.[1];
+  }
+
+  /** Adds what the stores' judges have found. Call it after the handles are closed. */
+  addJudgements(history: CallHistory): void {
+    const { wrongError, notes, lostEvent } = history.judgements;
+    for (const note of notes.values()) this.notes.add(note);
+    if (wrongError !== undefined && this.problems.length === 0) {
+      this.inconclusive = undefined;
+      this.add("assertion", [wrongError.message]);
+      this.failedAt = history.positionOf(causeChain(wrongError));
+    }
+    if (lostEvent === undefined) return;
+    if (this.inconclusive !== undefined) this.inconclusive = `${lostEvent}; ${this.inconclusive}`;
+    else if (this.problems.length > 0) this.problems[0] = `${lostEvent}; ${this.problems[0]}`;
   }
 
   /** The distinct problems on one line. */

@@ -67,6 +67,7 @@ const subjectKeys: ReadonlySet<string> = new Set(
     fail: true,
     endpoint: true,
     disconnect: true,
+    restart: true,
     compact: true,
     cleanup: true,
     outside: true,
@@ -88,6 +89,7 @@ const hooks = [
   "fail",
   "outside",
   "disconnect",
+  "restart",
   "compact",
   "cleanup",
 ] as const;

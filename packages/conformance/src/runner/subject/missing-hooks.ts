@@ -1,6 +1,7 @@
 /** Finds the hooks that would let the suite test more of a backend. */
 
 import type { Capabilities } from "@engenho/sdk";
+import { canDisconnect } from "../../requirements/conditions.ts";
 import type { Requirement } from "../../requirements/requirement.ts";
 import type { PreparedSubject } from "./prepare-subject.ts";
 import type { Subject } from "./subject.ts";
@@ -17,7 +18,7 @@ interface Candidate extends MissingHook {
   /** A placeholder for the hook, to see which requirements would apply with it. */
   readonly members: Partial<Subject>;
   /** Whether a backend with these capabilities can have such a hook. Default: any can. */
-  readonly fits?: (capabilities: Capabilities) => boolean;
+  readonly fits?: (capabilities: Capabilities, subject: Subject) => boolean;
 }
 
 const placeholder = (): Promise<never> => Promise.reject(new Error("a placeholder was called"));
@@ -44,6 +45,12 @@ const candidates: readonly Candidate[] = [
     hook: "endpoint or disconnect()",
     untested: "recovery from a lost connection",
     members: { disconnect: placeholder },
+  },
+  {
+    hook: "restart()",
+    untested: "recovery from a restart of the server",
+    members: { restart: placeholder },
+    fits: canDisconnect,
   },
   {
     hook: "compact()",
@@ -84,7 +91,7 @@ export function missingHooks(
   selected: readonly Requirement[],
 ): MissingHook[] {
   const all = [...candidates, ...damageCandidates(subject)].filter(
-    ({ fits }) => fits?.(capabilities) ?? true,
+    ({ fits }) => fits?.(capabilities, subject) ?? true,
   );
   // A requirement may need two hooks, as when `compact` is used during a `disconnect`.
   const variants = [subject, ...all.map(({ members }) => ({ ...subject, ...members }))];

@@ -95,6 +95,8 @@ export async function scratchSubject(target: PluginTarget): Promise<Subject> {
   };
   const compact = async (context: StoreContext): Promise<void> =>
     await testing.compact?.((await scratchOf(context)).address);
+  const restart = async (context: StoreContext): Promise<void> =>
+    await testing.restart?.((await scratchOf(context)).address);
   const truncate = async (context: StoreContext, ref: ResourceRef): Promise<void> =>
     await testing.truncate?.((await scratchOf(context)).address, ref);
 
@@ -112,6 +114,7 @@ export async function scratchSubject(target: PluginTarget): Promise<Subject> {
     ...(isEndpoint(one.endpoint) && { endpoint: one.endpoint }),
     ...(testing.copy !== undefined && { crash }),
     ...(testing.compact !== undefined && { compact }),
+    ...(testing.restart !== undefined && { restart }),
     ...(testing.truncate !== undefined && { damage: { truncate } }),
     ...(testing.manifest !== undefined && { manifest: testing.manifest }),
     cleanup: async (context) => await testing.destroy((await scratchOf(context)).address),

@@ -161,6 +161,11 @@ export interface Subject {
    */
   disconnect?(context: StoreContext): Promise<(() => Promise<void>) | void>;
   /**
+   * Stops the server and starts it again, at the same address and with its data. Resolves once it
+   * accepts requests. No other check runs meanwhile.
+   */
+  restart?(context: StoreContext): Promise<void>;
+  /**
    * Discards the system's change history for this store, like etcd's `compact` or Redis's `XTRIM`.
    * The resources stay. The suite then checks that a handle which missed changes notices the gap.
    */

@@ -34,7 +34,7 @@ export function wrapSubject(
   const { reopen, openExisting, endpoint, crash, fail, outside, compact, steps, damage } = subject;
   // A crash keeps unsynced data, so it does not test power loss.
   const cutPower = subject.cutPower === crash ? undefined : subject.cutPower;
-  const { kill, disconnect, cleanup, manifest, samples, knownFailures } = subject;
+  const { kill, disconnect, restart, cleanup, manifest, samples, knownFailures } = subject;
   // Call the hooks as methods, because a subject may be a class instance.
   return {
     name,
@@ -49,6 +49,7 @@ export function wrapSubject(
     ...(fail && { fail: (context) => fail.call(subject, context) }),
     ...(outside && { outside: (context) => outside.call(subject, context) }),
     ...(disconnect && { disconnect: (context) => disconnect.call(subject, context) }),
+    ...(restart && { restart: (context) => restart.call(subject, context) }),
     ...(compact && { compact: (context) => compact.call(subject, context) }),
     ...(cleanup && { cleanup: (context) => cleanup.call(subject, context) }),
     ...(endpoint && { endpoint }),

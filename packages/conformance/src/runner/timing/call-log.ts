@@ -73,6 +73,7 @@ export class CallLog {
           if (opening === undefined) return tracked();
           const name = key === Symbol.asyncDispose ? "asyncDispose" : String(key);
           const { store, entry } = opening;
+          if (verb === "close") store.judge.inspect(backend);
           return store.follow(store.start("call", name, args, entry), tracked);
         };
         noted.set(own, call);

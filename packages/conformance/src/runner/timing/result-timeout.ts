@@ -47,16 +47,27 @@ export function recoveryTimeoutMs(): number {
   return Math.max(minResultTimeoutMs, currentScope()?.timeoutMs ?? 0);
 }
 
-/** Like {@link withResultTimeout}, for a result that needs the handle to recover first. */
-export async function withRecoveryTimeout<T>(promise: Promise<T>, what: string): Promise<T> {
+/**
+ * Like {@link withResultTimeout}, for a result that needs the handle to recover first.
+ *
+ * @param renewal The wait restarts whenever its `progress` changes.
+ */
+export async function withRecoveryTimeout<T>(
+  promise: Promise<T>,
+  what: string | (() => string),
+  renewal?: { readonly progress: number },
+): Promise<T> {
   const scope = currentScope();
   const timeoutMs = recoveryTimeoutMs();
   // The requirement's own timeout would expire first, and could not say what was missing.
   const tickMs = (scope?.timeoutMs ?? timeoutMs) / 4;
   const waiting = runOutsideScopes(() => setInterval(() => noteProgress(scope), tickMs));
-  const result = await settleUnlessIdle(promise, timeoutMs).finally(() => clearInterval(waiting));
+  const result = await settleUnlessIdle(promise, timeoutMs, renewal).finally(() =>
+    clearInterval(waiting),
+  );
   if (result !== timedOut) return result;
-  return hitLimit(`${what} within ${formatDuration(timeoutMs)}`, timeoutMs);
+  const problem = typeof what === "string" ? what : what();
+  return hitLimit(`${problem} within ${formatDuration(timeoutMs)}`, timeoutMs);
 }
 
 /**

@@ -2,7 +2,8 @@
 
 import { BackendError } from "@engenho/sdk";
 import { fail, isOutage, rejection } from "../../checkers/assertions.ts";
-import { feedOf, retryUntilRecovered } from "../../checkers/outages.ts";
+import { feedOf } from "../../runner/history/fault-judge.ts";
+import { retryUntilRecovered } from "../../checkers/outages.ts";
 import { restores } from "../../fixtures/snapshot-capabilities.ts";
 import { settleWithin } from "../../runner/timing/deadline.ts";
 import { nextTurn } from "../../runner/timing/next-turn.ts";
@@ -225,6 +226,7 @@ export function silenceConnections(): Step {
     scenario.record(
       "make the open connections go silent; another client writes; wait for the watches before any call; then cut the connections and list",
     );
+    scenario.instance.recordFault?.("all connections go silent");
     relay.silence();
     try {
       await createExternally(scenario, random);

@@ -1,0 +1,207 @@
+/** The calls that faults are aimed at. */
+
+import { encodeSnapshot, type WriteOptions } from "@engenho/sdk";
+import { assert, assertEqual } from "../checkers/assertions.ts";
+import { maxBodyBytesOf } from "../fixtures/kind-capabilities.ts";
+import { longestValue } from "../fixtures/large-manifests.ts";
+import { snapshotEntry } from "../fixtures/snapshot-entry.ts";
+import type { Value, Values } from "./possible-state.ts";
+import type { TrackedStore } from "./tracked-store.ts";
+
+/** `large` data needs several messages, or several packets of one. */
+export type Size = "small" | "large";
+
+/** One kind of call. */
+export interface Call {
+  /** For messages: `a create`. */
+  readonly text: string;
+  readonly type: "open" | "read" | "write" | "restore";
+  readonly sizes: readonly Size[];
+  /** Fills a new store, once for all trials. */
+  fill?(store: TrackedStore, size: Size): Promise<void>;
+  prepare(store: TrackedStore, size: Size): Promise<PreparedCall>;
+}
+
+export interface PreparedCall {
+  start(signal: AbortSignal): Promise<unknown>;
+  /** The resource that a late copy of the call would change. */
+  readonly target?: string;
+  /** Makes further assertions about the state after the call. */
+  check?(shown: Values): void;
+}
+
+const bothSizes: readonly Size[] = ["small", "large"];
+
+/** More than a socket delivers at once. */
+const largeBytes = 80_000;
+
+/** More than the smallest common page or batch. */
+const manyResources = 110;
+
+/** For writes that each take a request of their own. */
+const severalResources = 6;
+
+/** The open that creates the store. Each trial needs a store of its own. */
+export const firstOpen: Call = {
+  text: "the first open of a store",
+  type: "open",
+  sizes: ["small"],
+  prepare: async (store) => ({ start: () => store.open() }),
+};
+
+export const open: Call = {
+  text: "an open",
+  type: "open",
+  sizes: bothSizes,
+  async fill(store, size) {
+    const names = numbered("kept", size === "large" ? manyResources : 3);
+    const length = valueLength(store, size, names.length);
+    await Promise.all(names.map((name) => store.apply(name, store.newValue("kept", length))));
+  },
+  async prepare(store) {
+    await store.within(store.backend.close(), "close() did not settle");
+    return { start: () => store.open() };
+  },
+};
+
+export const create: Call = {
+  text: "a create",
+  type: "write",
+  sizes: bothSizes,
+  async prepare(store, size) {
+    // A late create may succeed whenever its resource is absent, so no name is used twice.
+    const target = store.newValue("created").replace("_", "-");
+    return prepareApply(store, { verb: "create", target, ifRevision: "absent", size });
+  },
+};
+
+export const replace: Call = {
+  text: "a replace",
+  type: "write",
+  sizes: bothSizes,
+  async prepare(store, size) {
+    const { revision } = await store.write("target", "old");
+    return prepareApply(store, { verb: "replace", target: "target", ifRevision: revision, size });
+  },
+};
+
+export const remove: Call = {
+  text: "a delete",
+  type: "write",
+  sizes: ["small"],
+  async prepare(store) {
+    const { ref, revision } = await store.write("target", "old");
+    const isConditional = store.fixtures.preconditions.includes("delete");
+    const write = { values: new Map([["target", undefined]]), isConditional };
+    const condition = isConditional ? { ifRevision: revision } : {};
+    return {
+      target: "target",
+      start: (signal) =>
+        store.track(write, () => store.backend.delete(ref, { ...condition, signal })),
+    };
+  },
+};
+
+export const restore: Call = {
+  text: "a restore",
+  type: "restore",
+  sizes: bothSizes,
+  async prepare(store, size) {
+    const isAtomic = store.capabilities.restore === "atomic";
+    const largeCount = isAtomic ? manyResources : severalResources;
+    const names = numbered("restored", size === "large" ? largeCount : 2);
+    const value = store.newValue("new", valueLength(store, size, names.length));
+    const snapshot = encodeSnapshot(
+      names.map((name) => snapshotEntry(store.fixtures.manifest({ name, value }))),
+    );
+    await store.write("target", "old");
+    const values = new Map<string, Value>(store.names.map((name) => [name, undefined]));
+    for (const name of names) values.set(name, value);
+    return {
+      target: "target",
+      start: (signal) =>
+        store.track({ values, isConditional: false }, () =>
+          store.backend.restore(snapshot, { signal }),
+        ),
+      check(shown) {
+        const restored = names.filter((name) => shown.get(name) === value).length;
+        assert(
+          !isAtomic || restored === 0 || restored === names.length,
+          `${store.situation}; then the store has ${restored} of the snapshot's ${names.length} resources, although its restores are atomic`,
+        );
+      },
+    };
+  },
+};
+
+export const catchUp: Call = {
+  text: "a list that must catch up",
+  type: "read",
+  sizes: bothSizes,
+  async prepare(store, size) {
+    store.relay?.pause();
+    await writeBacklog(store, size);
+    // A read that may lag sends nothing, so the fault can only meet the change stream.
+    if (store.capabilities.reads !== "linearizable") return { start: () => listAgain(store) };
+    return { start: (signal) => store.list({ signal }) };
+  },
+};
+
+export const reconnect: Call = {
+  text: "a list that must reconnect",
+  type: "read",
+  sizes: bothSizes,
+  async prepare(store, size) {
+    store.instance.recordFault?.("all connections are cut");
+    store.relay?.cut();
+    store.relay?.pause();
+    await writeBacklog(store, size);
+    return { start: () => listAgain(store) };
+  },
+};
+
+interface Apply {
+  readonly verb: "create" | "replace";
+  readonly target: string;
+  readonly ifRevision: NonNullable<WriteOptions["ifRevision"]>;
+  readonly size: Size;
+}
+
+/** Uses a precondition where it can: a write that is sent twice then conflicts with itself. */
+function prepareApply(
+  store: TrackedStore,
+  { verb, target, ifRevision, size }: Apply,
+): PreparedCall {
+  const value = store.newValue("new", valueLength(store, size, 1));
+  const condition = store.fixtures.preconditions.includes(verb) ? { ifRevision } : {};
+  return {
+    target,
+    async start(signal) {
+      const { operation } = await store.apply(target, value, { ...condition, signal });
+      assertEqual(operation, `${verb}d`, `${store.situation}; its operation`);
+    },
+  };
+}
+
+async function writeBacklog(store: TrackedStore, size: Size): Promise<void> {
+  const names = numbered("missed", size === "large" ? severalResources : 2);
+  const length = valueLength(store, size, names.length);
+  for (const name of names) await store.writeAsOther(name, length);
+}
+
+function listAgain(store: TrackedStore): Promise<unknown> {
+  return store.retry("the handle did not catch up", () => store.list());
+}
+
+function numbered(prefix: string, length: number): string[] {
+  return Array.from({ length }, (_, index) => `${prefix}-${100 + index}`);
+}
+
+/** The length of each of `count` values that together have this size. */
+function valueLength(store: TrackedStore, size: Size, count: number): number {
+  if (size === "small") return 0;
+  const limit = Math.min(largeBytes, maxBodyBytesOf(store.capabilities, store.fixtures.kind));
+  // Leave room for the label and for a longer name.
+  const longest = longestValue(store.backend, "a", limit) - 128;
+  return Math.max(0, Math.min(longest, Math.floor(largeBytes / count)));
+}

@@ -1,0 +1,110 @@
+/** Chooses the trials of a sweep: all combinations, or a sample that depends on the seed. */
+
+import type { Arrival, Direction, Ending, Fault } from "../fixtures/relay/fault.ts";
+import type { Random } from "../scenarios/random.ts";
+import { type Call, replace, type Size } from "./calls.ts";
+import type { Disturbance, Meanwhile, MessageCounts, Trial } from "./trial.ts";
+
+/** How much a sweep tries. `disconnect` is all that a subject without an endpoint allows. */
+export type Extent = "disconnect" | "quick" | "default" | "full";
+
+const directions: readonly Direction[] = ["request", "reply"];
+const parts: readonly Arrival[] = ["half", "some records", "all but the end"];
+const endings: readonly Ending[] = ["cut", "cut client", "cut server", "hold"];
+
+/** A call with more messages than this repeats itself, as when it reads one object after another. */
+const mostMessages: Readonly<Record<Extent, number>> = {
+  disconnect: Infinity,
+  quick: 4,
+  default: 16,
+  full: 32,
+};
+
+const quickFaults = 3;
+
+export const lostRequest: Disturbance = {
+  direction: "request",
+  arrives: "nothing",
+  ending: "cut",
+  meanwhile: "nothing",
+};
+
+export const lostReply: Disturbance = { ...lostRequest, direction: "reply" };
+
+export interface PlanOptions {
+  readonly call: Call;
+  readonly size: Size;
+  readonly extent: Extent;
+  readonly messages: MessageCounts;
+  readonly random: Random;
+}
+
+export function planTrials({ call, size, extent, messages, random }: PlanOptions): Trial[] {
+  const aim = (disturbance: Disturbance, most: number): Trial[] =>
+    someMessages(messages[disturbance.direction], most, random).map((message) => ({
+      ...disturbance,
+      call,
+      size,
+      message,
+    }));
+  const atEachMessage = (disturbances: readonly Disturbance[]): Trial[] =>
+    disturbances.flatMap((each) => aim(each, mostMessages[extent]));
+  const atOneMessage = (faults: readonly Fault[]): Trial[] =>
+    faults.flatMap((fault) => aim(random.pick(disturbancesOf(call, fault)), 1));
+
+  if (extent === "disconnect") return atEachMessage([lostReply]);
+  const faults = everyFault(random);
+  if (extent === "quick") {
+    const some = random.some(faults, quickFaults);
+    return [...atEachMessage([lostRequest, lostReply]), ...atOneMessage(some)];
+  }
+  const likely = atEachMessage(likeliest(call, size));
+  if (extent === "full")
+    return [...likely, ...atEachMessage(faults.flatMap((fault) => disturbancesOf(call, fault)))];
+  return size === "small" ? [...likely, ...atOneMessage(faults)] : likely;
+}
+
+/** Up to `most` of the numbers below `count`, in ascending order. */
+export function someMessages(count: number, most: number, random: Random): number[] {
+  const all = Array.from({ length: count }, (_, index) => index);
+  return random.some(all, most).toSorted((a, b) => a - b);
+}
+
+function everyFault(random: Random): Fault[] {
+  return directions.flatMap((direction) =>
+    endings.flatMap((ending) => {
+      const arrivals: readonly Arrival[] = ["nothing", random.pick(parts), "everything"];
+      return arrivals.map((arrives) => ({ direction, arrives, ending }));
+    }),
+  );
+}
+
+function disturbancesOf(call: Call, fault: Fault): Disturbance[] {
+  const all: Meanwhile[] = ["nothing"];
+  if (call.type !== "open") all.push("other calls");
+  if (fault.ending === "cut") all.push("outage");
+  return all.map((meanwhile) => ({ ...fault, meanwhile }));
+}
+
+/** The faults that often show a bug at only one message of a call, such as its commit. */
+function likeliest(call: Call, size: Size): Disturbance[] {
+  const receivesData = call.type === "open" || call.type === "read";
+  if (size === "large" && receivesData)
+    return [lostReply, ...parts.map((arrives) => ({ ...lostReply, arrives }))];
+  if (size === "large") return [{ ...lostRequest, arrives: "half" }];
+  const lost: Disturbance[] = [lostRequest, lostReply, { ...lostReply, meanwhile: "outage" }];
+  if (receivesData) return [...lost, { ...lostReply, arrives: "all but the end" }];
+  const late: Disturbance = { ...lostRequest, ending: "cut client", meanwhile: "other calls" };
+  // Writes share most of their code, so one kind of write stands for the others.
+  if (call !== replace) return [lostRequest, lostReply, late];
+  return [
+    ...lost,
+    late,
+    { ...lostRequest, ending: "cut client" },
+    { ...lostRequest, meanwhile: "other calls" },
+    { ...lostReply, arrives: "half" },
+    { ...lostReply, meanwhile: "other calls" },
+    { ...lostReply, ending: "cut server", meanwhile: "other calls" },
+    { ...lostReply, ending: "hold", meanwhile: "other calls" },
+  ];
+}
