@@ -5,7 +5,7 @@ faces:
     manifests: ./shop
     store:
       routes:
-        - kinds: [Event, Lease]
+        - kinds: [Event]
           store: "memory:"
         - kinds: [Secret]
           store: ./data/secrets

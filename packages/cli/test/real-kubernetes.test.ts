@@ -67,7 +67,7 @@ faces:
     client-ca: ./etcd.pem
     store:
       routes:
-        - kinds: [Event, Lease]
+        - kinds: [Event]
           store: "memory:"
         - kinds: [Secret, Widget.example.com]
           store: ./special
