@@ -9,7 +9,7 @@ import type { RaftStoreOptions } from "./raft-options.ts";
 export const backendName = "etcd-raft";
 
 /** etcd accepts 1.5 MiB in a request, which must also hold the envelope and its key. */
-const MAX_BODY_BYTES = 1024 * 1024;
+const MAX_BODY_BYTES = 1_500 * 1024;
 
 /** Creates the backend. If that fails, the driver is closed. */
 export function openDriver(

@@ -3,6 +3,7 @@
 import { BackendError, type StoreBackend } from "@engenho/sdk";
 import { checkEndpoints, checkOptions } from "./check-options.ts";
 import { EtcdClient } from "./etcd/etcd-client.ts";
+import { warnOfKubernetesKeys } from "./kubernetes-keys.ts";
 import { layoutOf } from "./layout.ts";
 import { checkServerVersion } from "./old-etcd.ts";
 import { backendName, openDriver } from "./open-driver.ts";
@@ -83,5 +84,8 @@ async function openOnCluster(options: RaftBackendOptions): Promise<StoreBackend>
   const client = new EtcdClient({ ...options, endpoints, timeoutMs });
   const store = await openDriver(new RaftDriver(client, layout), options);
   void checkServerVersion(client);
+  // Other stores are known to be meant, and need no further request.
+  if (store.resourceCount() === 0 || prefix.endsWith("registry"))
+    void warnOfKubernetesKeys(client, prefix);
   return store;
 }

@@ -13,6 +13,7 @@ import { EtcdClient } from "./etcd/etcd-client.ts";
 import { etcdError } from "./etcd/etcd-error.ts";
 import { rangeCall, txnCall } from "./etcd/messages.ts";
 import { authOf, type Environment, tlsOf, warnOfIgnoredVariables } from "./etcdctl-variables.ts";
+import { warnOfKubernetesKeys } from "./kubernetes-keys.ts";
 import { layoutOf } from "./layout.ts";
 import { createRaftBackend, defaultTimeoutMs } from "./open-raft-backend.ts";
 import type { RaftBackendOptions } from "./raft-options.ts";
@@ -112,6 +113,7 @@ async function requireStore(options: RaftBackendOptions): Promise<void> {
   try {
     const { kvs } = await client.retryingCall(rangeCall, { key: layoutOf(options.prefix).pointer });
     if (kvs.length > 0) return;
+    await warnOfKubernetesKeys(client, options.prefix);
   } catch (error) {
     throw etcdError(error);
   } finally {

@@ -181,7 +181,10 @@ describe.skipIf(server === undefined)("on one member", () => {
     const envelope = encodeEnvelope({ ref: { kind: "ConfigMap", name: "large" }, payload });
     expect(envelope.length).toBeLessThan(1_000_000);
     await store.apply("native", envelope);
-    const tooLarge = configMap("large", "x".repeat(1024 * 1024));
+    // The largest Secret takes this much as JSON.
+    await store.apply("json", configMap("secret", "x".repeat(1.4 * 2 ** 20)));
+    await store.restore(await store.snapshot());
+    const tooLarge = configMap("large", "x".repeat(1_500 * 1024));
     expect(await failureOf(store.apply("json", tooLarge))).toMatchObject({
       code: "too_large",
       outcome: "none",
