@@ -42,6 +42,10 @@ describe("serve --protocol etcd", () => {
     [[...asEtcd, "--tls-cert", "a", "--tls-key", "b"], "must be given together"],
     [[...asEtcd, "--secure"], "--secure cannot be used with --protocol etcd"],
     [[...asEtcd, "--event-ttl", "1h"], "--event-ttl cannot be used with --protocol etcd"],
+    [[...asEtcd, "--standby", "-f", "a.yaml"], "would write behind the active face"],
+    [[...asEtcd, "--advertise-url", "127.0.0.1:2379"], "must be http://HOST:PORT"],
+    [[...asEtcd, "--max-bytes", "8G"], "as in 8Gi"],
+    [["--port", "0", "--standby"], "--standby requires --protocol etcd"],
     [["--port", "0", "--client-ca", "a"], "--client-ca requires --protocol etcd"],
     [["--port", "0", "--protocol", "redis"], "kubernetes, etcd"],
   ] as const)("refuses %j", async ([flags, message]) => {
@@ -74,7 +78,12 @@ describe("a cluster file", () => {
       face("a", "kubernetes", ", client-ca: ca"),
       "cluster.yaml:2: client-ca applies only to etcd faces",
     ],
-  ])("refuses a setting of the other protocol", async ([line, message = ""]) => {
+    [
+      face("a", "etcd", ", standby: true, manifests: ./a"),
+      "manifests cannot be given to a standby",
+    ],
+    [face("a", "etcd", ", standby: true, max-bytes: 4096"), "every part is shared"],
+  ])("refuses a setting that does not apply", async ([line, message = ""]) => {
     const { stderr } = await engenho("serve", await fileWith("cluster.yaml", `faces:\n${line}`));
     expect(stderr).toContain(message);
   });

@@ -4,21 +4,23 @@ import { BackendError, type StoreBackend } from "@engenho/sdk";
 import { Monitor } from "@engenho/sdk/internal";
 import {
   checkOptions,
+  checkTls,
   cleanPrefix,
   defaultPrefix,
   type EtcdFaceOptions,
+  type EtcdFaceTls,
 } from "./etcd-face-options.ts";
-import { Service } from "./protocol/service.ts";
-import { GrpcCalls } from "./server/grpc-calls.ts";
-import { Listener } from "./server/listener.ts";
-import { repeat } from "./server/repeat.ts";
-import { callObserver, warningLog } from "./server/reporting.ts";
+import { becomeActive } from "./roles/active.ts";
+import type { FaceContext } from "./roles/face-context.ts";
+import { Standby } from "./roles/standby.ts";
+import { faceUrl } from "./server/face-url.ts";
+import { Listener, type Page } from "./server/listener.ts";
+import { statusPage } from "./server/pages.ts";
+import { warningLog } from "./server/reporting.ts";
 import { storePage } from "./server/store-pages.ts";
-import { checkStore } from "./storage/check-store.ts";
-import { Engine } from "./storage/engine.ts";
+import { checkStandbyStore, checkStore, storeWarnings } from "./storage/check-store.ts";
 import { defaultTuning, type Tuning } from "./storage/engine-options.ts";
-import { expireKeys } from "./storage/expire-keys.ts";
-import { OutsideWrites } from "./storage/outside-writes.ts";
+import { StateRecord } from "./storage/state-record.ts";
 
 /** An etcd server that is listening on a port. */
 export interface EtcdFace extends AsyncDisposable {
@@ -29,28 +31,30 @@ export interface EtcdFace extends AsyncDisposable {
    * `--etcd-keyfile`.
    */
   readonly apiServerFlags: readonly string[];
+  /**
+   * Resolves to true once this face answers calls itself, which only a standby has to wait for. It
+   * resolves to false if the face closes first, and never rejects.
+   */
+  readonly whenActive: Promise<boolean>;
+  /**
+   * Uses other certificates for new connections, as after a renewal.
+   *
+   * @throws TypeError If the face has no `tls`, or a field is empty.
+   * @throws Error From `node:tls` if they are invalid. The old ones then stay in use.
+   */
+  setTls(tls: EtcdFaceTls): void;
   /** Closes every connection. The store stays open. Safe to call more than once. */
   close(): Promise<void>;
 }
 
 const defaultMaxBytes = 2 * 2 ** 30;
 
-/** How often keys are expired and outside writes are published. */
-const upkeepMs = 250;
-/**
- * How often watchers get progress, which kube-apiserver turns into bookmarks. It is kubeadm's
- * value.
- */
-const progressMs = 5_000;
-/** How often new kinds and failed watches are looked for. */
-const rewatchMs = 2_000;
-
 /** The handles that a face of this process is serving. */
 const served = new WeakSet<StoreBackend>();
 
 /**
  * Serves the store to kube-apiserver, and resolves once it is loaded. On a shared store, a face
- * that is already running stops.
+ * that is already running stops. With `standby`, that one goes on, and this resolves at once.
  *
  * @throws TypeError If the options are invalid or unsafe.
  * @throws BackendError `unsupported` if the store lacks a needed capability, `locked` if a face
@@ -74,6 +78,7 @@ export async function startFace(
 ): Promise<EtcdFace> {
   checkOptions(options);
   checkStore(store);
+  if (options.standby === true) checkStandbyStore(store);
   if (served.has(store)) {
     const reason = `an etcd face already serves ${store.name}: close that one first`;
     throw new BackendError("locked", reason, { backend: store.name, verb: "open" });
@@ -86,7 +91,14 @@ export async function startFace(
   /** Run in reverse order. */
   const cleanups: (() => unknown)[] = [() => served.delete(store)];
   let closing: Promise<void> | undefined;
+  const stop = new AbortController();
+  let listener: Listener | undefined;
+  let whenActive = Promise.resolve(true);
   const runCleanups = async (): Promise<void> => {
+    stop.abort();
+    await listener?.close();
+    // A takeover in progress still adds cleanups.
+    await whenActive;
     for (const cleanup of cleanups.toReversed()) await cleanup();
   };
   const close = (): Promise<void> => (closing ??= runCleanups());
@@ -104,43 +116,56 @@ export async function startFace(
   cleanups.push(() => monitor.close());
   const warn = warningLog(monitor, clock);
 
+  let url = "";
+  const onPage = (path: string, hostHeader: string): Promise<Page | undefined> =>
+    storePage(store, { path, host: hostHeader, hasTls: tls !== undefined }) ??
+    statusPage(path, monitor, { url, isServing: listener?.isServing === true });
+
   try {
     // Listen first: a face that cannot get its port must not stop the one that is running.
-    const listener = new Listener(tls, warn);
-    cleanups.push(() => listener.close());
+    listener = new Listener(tls, onPage, warn);
     const boundPort = await listener.listen(port, host);
-    const name = host.includes(":") ? `[${host}]` : host;
-    const url = `${tls === undefined ? "http" : "https"}://${name}:${boundPort}`;
-
-    const engine = await Engine.open(store, { ...tuning, prefix, maxBytes, warn, onLost: fail });
-    const service = new Service(engine, url, tuning.maxHistoryBytes);
-    const outside = new OutsideWrites(store, engine);
-    cleanups.push(() => outside.close());
-    await outside.watch();
-    const onError = (): void => monitor.suspectOutage();
-    cleanups.push(
-      repeat(clock, upkeepMs, () => expireKeys(engine), onError),
-      repeat(clock, upkeepMs, () => outside.catchUp(), onError),
-      repeat(clock, rewatchMs, () => outside.watch(), onError),
-      repeat(clock, progressMs, () => service.notifyProgress(), onError),
-      () => engine.stop(),
-    );
-
-    const transitLimit = (): number => tuning.maxTransitBytes + 2 * engine.keyspace.bytes;
-    const calls = new GrpcCalls(service, transitLimit, callObserver(monitor));
-    listener.serve({
-      onCall: (stream, path) => calls.handle(stream, path),
-      // etcd calls its health check `/health`.
-      onPage: (path, hostHeader) =>
-        storePage(store, { path, host: hostHeader, hasTls: tls !== undefined }) ??
-        monitor.answer(path === "/health" ? "/readyz" : path),
-    });
+    url = options.advertiseUrl ?? faceUrl(host, boundPort, tls);
+    for (const warning of storeWarnings(store)) warn(warning);
+    const context: FaceContext = {
+      ...tuning,
+      prefix,
+      maxBytes,
+      warn,
+      store,
+      state: new StateRecord(store, { ...tuning, url, onLost: fail }),
+      listener,
+      monitor,
+      url,
+      closing: stop.signal,
+      onClose: (step) => void cleanups.push(step),
+    };
+    if (options.standby === true) whenActive = standBy(context, fail);
+    else await becomeActive(context, await context.state.takeOver());
     started.resolve();
+    const setTls = (renewed: EtcdFaceTls): void => {
+      checkTls(renewed);
+      context.listener.setTls(renewed);
+    };
     const apiServerFlags = apiServerFlagsOf(url, prefix);
-    return { url, apiServerFlags, close, [Symbol.asyncDispose]: close };
+    return { url, apiServerFlags, whenActive, setTls, close, [Symbol.asyncDispose]: close };
   } catch (error) {
     await close();
     throw error;
+  }
+}
+
+/** Resolves to whether the face has become active. */
+async function standBy(face: FaceContext, fail: (failure: BackendError) => void): Promise<boolean> {
+  try {
+    const start = await new Standby(face).takeOver();
+    if (start !== undefined) await becomeActive(face, start);
+    if (face.closing.aborted) return false;
+    face.monitor.log("this face has taken over, and is now active");
+    return true;
+  } catch (error) {
+    fail(BackendError.from(error));
+    return false;
   }
 }
 

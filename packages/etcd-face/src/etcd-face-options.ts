@@ -1,6 +1,7 @@
 /** Where the face listens, and how it authenticates clients. */
 
 import type { BackendError } from "@engenho/sdk";
+import { isServerUrl, isWildcardHost } from "@engenho/sdk/internal";
 
 /** Certificates and a key, all in PEM format. */
 export interface EtcdFaceTls {
@@ -28,6 +29,17 @@ export interface EtcdFaceOptions {
    * everything.
    */
   readonly tls?: EtcdFaceTls;
+  /**
+   * The URL at which clients and standbys reach this face, such as `https://10.0.0.5:2379`. A
+   * standby on a wildcard host requires it. Default: the host, or for a wildcard a name in the
+   * certificate.
+   */
+  readonly advertiseUrl?: string;
+  /**
+   * Whether to wait while another face serves the store, and forward connections to it meanwhile.
+   * Every part of the store must be shared. Default: false, which takes the store over at once.
+   */
+  readonly standby?: boolean;
   /** kube-apiserver's `--etcd-prefix`. Default: `/registry`. */
   readonly prefix?: string;
   /**
@@ -44,7 +56,8 @@ export interface EtcdFaceOptions {
   readonly logRequests?: boolean;
   /**
    * Called once if the face has closed itself: with `unavailable` if the store has failed for good,
-   * and with `locked` if another face has taken it over. Default: the reason goes to `log`.
+   * with `locked` if another face has taken it over, and with the store's error if a standby cannot
+   * load it. Default: the reason goes to `log`.
    */
   readonly onStoreFailure?: (error: BackendError) => void;
 }
@@ -54,14 +67,26 @@ export const defaultPrefix = "/registry";
 const loopback = new Set(["127.0.0.1", "::1", "localhost"]);
 
 /** @throws TypeError If the options would expose the store to the network, or make no sense. */
-export function checkOptions({ host = "127.0.0.1", tls, maxBytes }: EtcdFaceOptions): void {
+export function checkOptions(options: EtcdFaceOptions): void {
+  const { host = "127.0.0.1", tls, maxBytes, advertiseUrl, standby } = options;
   if (tls === undefined && !loopback.has(host.toLowerCase()))
     throw new TypeError("tls is required when host is not a loopback address");
-  // Without an authority of its own, Node would accept any certificate from a public one.
-  if (tls !== undefined && !(tls.cert && tls.key && tls.clientCa))
-    throw new TypeError("tls needs cert, key and clientCa");
+  if (tls !== undefined) checkTls(tls);
   if (maxBytes !== undefined && !(maxBytes > 0))
     throw new TypeError("maxBytes must be a positive number");
+  const scheme = tls === undefined ? "http" : "https";
+  if (advertiseUrl !== undefined && !isServerUrl(advertiseUrl, scheme))
+    throw new TypeError(
+      `advertiseUrl must be ${scheme}://HOST:PORT, with a host that is no wildcard`,
+    );
+  if (standby === true && advertiseUrl === undefined && isWildcardHost(host))
+    throw new TypeError("advertiseUrl is required for a standby on a wildcard host");
+}
+
+/** @throws TypeError */
+export function checkTls({ cert, key, clientCa }: EtcdFaceTls): void {
+  // Without an authority of its own, Node would accept any certificate from a public one.
+  if (!(cert && key && clientCa)) throw new TypeError("tls needs cert, key and clientCa");
 }
 
 /** kube-apiserver cleans its prefix in the same way. */

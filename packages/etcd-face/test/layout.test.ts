@@ -2,7 +2,13 @@
 
 import { mix } from "@engenho/faces";
 import { createKubeApi } from "@engenho/kube-face";
-import { decodeSnapshot, encodeEnvelope, formatReference, type StoreBackend } from "@engenho/sdk";
+import {
+  BackendError,
+  decodeSnapshot,
+  encodeEnvelope,
+  formatReference,
+  type StoreBackend,
+} from "@engenho/sdk";
 import { describe, expect, test } from "vitest";
 import { rangeMethod } from "../src/protocol/messages.ts";
 import {
@@ -12,6 +18,7 @@ import {
   definitionsKey,
   json,
   memory,
+  overriding,
   serve,
   widgetDefinition,
 } from "./support.ts";
@@ -221,4 +228,88 @@ describe("a resource that another program stored", () => {
     const { lines } = await serve(store);
     expect(lines).toEqual([expect.stringContaining("no Namespace, in shop")]);
   });
+});
+
+describe("a key that was stored without a kind", () => {
+  const key = "/other/secrets/default/s";
+  const options = { prefix: "/other" };
+  const refuse = (): Promise<never> =>
+    Promise.reject(new BackendError("no_space", "full", { outcome: "none" }));
+
+  async function storeWithKey(): Promise<{ store: StoreBackend; modRevision: number }> {
+    const store = await memory();
+    const { client, face } = await serve(store);
+    const modRevision = await client.put(key, ciphertext);
+    await face.close();
+    return { store, modRevision };
+  }
+
+  test("moves to its kind once the prefix is right", async () => {
+    const { store, modRevision } = await storeWithKey();
+    const { client } = await serve(store, options);
+    expect(await client.get(key)).toMatchObject({ modRevision });
+    await client.put(key, "2");
+    expect(await referencesIn(store)).toEqual(["Secret default/s"]);
+  });
+
+  test("moves to its kind once its definition is stored", async () => {
+    const store = await memory();
+    const { client, face } = await serve(store);
+    await client.put("/registry/example.com/widgets/default/w", "1");
+    await client.put(`${definitionsKey}/widgets.example.com`, json(widgetDefinition));
+    await face.close();
+    await serve(store);
+    expect(await referencesIn(store)).toContain("Widget.example.com default/w");
+  });
+
+  test("has one copy after a move that was interrupted", async () => {
+    const { store } = await storeWithKey();
+    await expect(serve(overriding(store, { delete: refuse }), options)).rejects.toThrow("full");
+    expect(await referencesIn(store)).toHaveLength(2);
+    expect((await serve(store, options)).lines).toEqual([]);
+    expect(await referencesIn(store)).toEqual(["Secret default/s"]);
+  });
+
+  test("is still served if the store refuses the move", async () => {
+    const { store, modRevision } = await storeWithKey();
+    const full = overriding(store, {
+      apply: (format, body) => (format === "native" ? refuse() : store.apply(format, body)),
+    });
+    const { client, lines } = await serve(full, options);
+    expect(await client.get(key)).toMatchObject({ modRevision });
+    expect(lines).toEqual([expect.stringContaining("Secret default/s")]);
+  });
+});
+
+test.for([
+  "/bootstrap/0123",
+  "/registry/podgroups/default/a",
+  "/registry/resourcepoolstatusrequests/a",
+])("%s causes no warning", async (key) => {
+  const { client, lines } = await serve(await memory());
+  await client.put(key, "1");
+  expect(lines).toEqual([]);
+});
+
+describe("another program's JSON", () => {
+  async function served(metadata: string, data: string): Promise<readonly (string | undefined)[]> {
+    const text = `{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "a", "namespace": "shop"${metadata}}, "data": ${data}}`;
+    const store = await memory();
+    await store.apply("json", Buffer.from(text));
+    return [await (await serve(store)).client.text(configMapKey("a")), text];
+  }
+
+  test("keeps its bytes if it is complete", async () => {
+    const [value, text] = await served(', "uid": "1"', "{}");
+    expect(value).toBe(text);
+  });
+
+  test.for(["9007199254740993", "[1.0]", "[1,-1e400]", '{"__proto__":{"a":1}}'])(
+    "keeps %s when it gets a uid",
+    async (data) => {
+      const [value] = await served("", data);
+      expect(value).toContain('"uid":');
+      expect(value).toContain(`"data":${data}`);
+    },
+  );
 });

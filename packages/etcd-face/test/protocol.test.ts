@@ -37,7 +37,11 @@ describe("an unsupported call", () => {
     ["two operations", txnMethod.path, framed(txnMethod, { success: [put("a"), put("a")] })],
     ["a nested transaction", txnMethod.path, Buffer.from("000000000412022200", "hex")],
     ["a ranged comparison", txnMethod.path, framed(txnMethod, { compare: [everything] })],
-    ["a ranged delete", deleteMethod.path, framed(deleteMethod, everything)],
+    [
+      "a ranged delete in a transaction",
+      txnMethod.path,
+      framed(txnMethod, { success: [{ delete: everything }] }),
+    ],
     ["a descending range", rangeMethod.path, framed(rangeMethod, { key: "a", sortOrder: 2 })],
     ["a filtered range", rangeMethod.path, framed(rangeMethod, { key: "a", minModRevision: 2 })],
     [
@@ -253,13 +257,31 @@ describe("an operator", () => {
   test("gets health and metrics from the same port", async () => {
     const { client, face } = await serve(await memory());
     await client.put("a", "1");
-    for (const path of ["/readyz", "/livez", "/health"])
+    for (const path of ["/readyz", "/livez"])
       expect(await (await fetch(`${face.url}${path}`)).text()).toBe("ok");
+    expect(await (await fetch(`${face.url}/health`)).json()).toEqual({
+      health: "true",
+      reason: "",
+    });
+    expect(await (await fetch(`${face.url}/version`)).json()).toEqual({
+      etcdserver: "3.6.0",
+      etcdcluster: "3.6.0",
+    });
     expect(await (await fetch(`${face.url}/metrics`)).text()).toContain(
       'engenho_requests_total{verb="Put",resource="etcd",code="OK"} 1',
     );
     const other = await fetch(`${face.url}/api`);
     expect([other.status, await other.text()]).toEqual([404, expect.stringContaining("etcd")]);
+  });
+
+  test("can delete a range of keys", async () => {
+    const { client } = await serve(await memory());
+    const inside = Array.from({ length: 70 }, (_, index) => `b${index}`).toSorted();
+    for (const key of ["a", ...inside, "c"]) await client.put(key, "1");
+    const response = await client.call(deleteMethod, { key: "b", rangeEnd: "c", prevKv: true });
+    expect(response).toMatchObject({ deleted: 70, prevKvs: inside.map((key) => ({ key })) });
+    const { kvs } = await client.call(rangeMethod, everything);
+    expect(kvs).toMatchObject([{ key: "a" }, { key: "c" }]);
   });
 
   test("can log each call", async () => {

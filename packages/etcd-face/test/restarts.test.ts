@@ -13,6 +13,7 @@ import {
   configMap,
   configMapKey,
   memory,
+  overriding,
   serve,
   temporaryDirectory,
 } from "./support.ts";
@@ -136,6 +137,23 @@ describe("while the face runs", () => {
     expect(await restarted.client.revision()).toBeGreaterThan(last + 2);
   });
 
+  test.for(["new", "old"])(
+    "a key that is restored over %j keeps its revision at a restart",
+    async (value) => {
+      const store = await memory();
+      const { client, face } = await serve(store);
+      await client.put(a, "old");
+      const snapshot = await store.snapshot();
+      await client.put(a, value);
+      await client.put(b, "1");
+      await store.restore(snapshot);
+      await expect.poll(() => client.get(b)).toBeUndefined();
+      const published = await client.get(a);
+      await face.close();
+      expect(await (await serve(store)).client.get(a)).toEqual(published);
+    },
+  );
+
   test("a write that meets another program's change sees that change first", async () => {
     const store = await memory();
     const { client, lines } = await serve(store);
@@ -150,6 +168,13 @@ describe("while the face runs", () => {
     expect(Buffer.from(kvs[0]?.value ?? []).toString()).toContain("outside");
     expect(lines).toContainEqual(expect.stringContaining("has changed ConfigMap shop/a"));
   });
+});
+
+test("the start warns of a store that cannot hold the largest Secret", async () => {
+  const store = await memory();
+  const capabilities = { ...store.capabilities, maxBodyBytes: 2 ** 20 };
+  const { lines } = await serve(overriding(store, { capabilities }));
+  expect(lines).toEqual([expect.stringContaining("above 1048576 bytes")]);
 });
 
 describe("the start is refused", () => {

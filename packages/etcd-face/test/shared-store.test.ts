@@ -1,12 +1,23 @@
 /** Two faces, and other writers, on a store that several handles share over a slow network. */
 
-import { randomUUID } from "node:crypto";
-import { createRaftBackend } from "@engenho/backend-raft";
-import type { StoreBackend } from "@engenho/sdk";
-import { etcd, type EtcdCluster, serverForTests, startEtcd } from "@engenho/testbed";
-import { startRelay } from "@engenho/testbed/faults";
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
-import { closedAfterTest, configMap, configMapKey, serve } from "./support.ts";
+import { createFsBackend } from "@engenho/backend-fs";
+import { mix } from "@engenho/faces";
+import { BackendError, type StoreBackend } from "@engenho/sdk";
+import { etcd, type EtcdCluster, ManualClock, serverForTests, startEtcd } from "@engenho/testbed";
+import type { Relay } from "@engenho/testbed/faults";
+import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
+import { txnMethod } from "../src/protocol/messages.ts";
+import { newStore, relayTo } from "./shared-stores.ts";
+import {
+  advanceUntil,
+  closedAfterTest,
+  configMap,
+  configMapKey,
+  connectTo,
+  overriding,
+  serve,
+  temporaryDirectory,
+} from "./support.ts";
 
 const server = await serverForTests(etcd);
 const a = configMapKey("a");
@@ -19,21 +30,19 @@ describe.skipIf(server === undefined)("on a shared store", () => {
   });
   afterAll(() => cluster.close());
 
-  /** Returns a function that opens handles of one new store. */
-  function newStore(): (delayMs?: number) => Promise<StoreBackend> {
-    const prefix = randomUUID();
-    return async (delayMs = 2) => {
-      const { hostname: host, port } = new URL(cluster.endpoints[0] ?? "");
-      const relay = await startRelay({ host, port: Number(port), delayMs });
-      onTestFinished(() => relay.close());
-      const endpoints = [`http://${relay.host}:${relay.port}`];
-      return closedAfterTest(await createRaftBackend({ endpoints, prefix }));
-    };
+  const newRelay = (delayMs = 2): Promise<Relay> => relayTo(cluster.endpoints[0] ?? "", delayMs);
+  const directory = async (): Promise<StoreBackend> =>
+    createFsBackend({ root: await temporaryDirectory() });
+
+  async function mixOf(events: StoreBackend, otherwise: StoreBackend): Promise<StoreBackend> {
+    return closedAfterTest(
+      await mix({ routes: [{ kinds: ["Event"], backend: events }], otherwise }),
+    );
   }
 
   test("a second face has all that the first acknowledged, and the first stops", async () => {
-    const open = newStore();
-    const older = await serve(await open(15));
+    const open = newStore(cluster);
+    const older = await serve(await open(await newRelay(15)));
     const acknowledged = new Map<string, number>();
     const writeUntilRefused = async (writer: number): Promise<void> => {
       for (let round = 0; ; round++) {
@@ -56,7 +65,7 @@ describe.skipIf(server === undefined)("on a shared store", () => {
   });
 
   test("an idle face stops too, which ends its watches", async () => {
-    const open = newStore();
+    const open = newStore(cluster);
     const older = await serve(await open());
     const watch = older.client.watch();
     watch.send({ create: { key: a } });
@@ -66,8 +75,113 @@ describe.skipIf(server === undefined)("on a shared store", () => {
     expect(await older.failure).toMatchObject({ code: "locked" });
   });
 
+  test("a face on a mix stops although one part is local", async () => {
+    const open = newStore(cluster);
+    const older = await serve(await mixOf(await directory(), await open()));
+    const newer = await serve(await mixOf(await directory(), await open()));
+    await newer.client.put(a, "1");
+    await expect(older.client.get(a)).rejects.toBeInstanceOf(Error);
+    expect(await older.failure).toMatchObject({ code: "locked" });
+    expect(newer.lines).toEqual([]);
+  });
+
+  test("a face on a mix warns if its record is in the local part", async () => {
+    const { lines } = await serve(await mixOf(await newStore(cluster)(), await directory()));
+    expect(lines).toEqual([expect.stringContaining("would go unnoticed")]);
+  });
+
+  test("a face that was paused and replaced stores none of its waiting writes", async () => {
+    const open = newStore(cluster);
+    const clock = new ManualClock();
+    const older = await serve(await open(), {}, { clock });
+    await older.client.put(a, "1");
+    const store = await open();
+    await serve(store);
+    // Time has passed, and the requests are read before any timer fires.
+    vi.spyOn(clock, "now").mockReturnValue(2_000);
+    await Promise.allSettled([older.client.put(configMapKey("new"), "1"), older.client.delete(a)]);
+    const { items } = await store.list("ConfigMap", undefined, "native");
+    expect(items.map(({ ref }) => ref.name)).toEqual(["a"]);
+  });
+
+  test("a face without its store ends its watches, and holds new clients until it is back", async () => {
+    const relay = await newRelay();
+    const clock = new ManualClock();
+    const { client, face, lines } = await serve(await newStore(cluster)(relay), {}, { clock });
+    await client.put(a, "1");
+    const watch = client.watch();
+    watch.send({ create: { key: a, progressNotify: true } });
+    await watch.next();
+    relay.block();
+    await clock.move(5_000);
+    await expect(watch.next()).rejects.toBeInstanceOf(Error);
+    const held = connectTo(face.url).text(a);
+    expect((await fetch(`${face.url}/livez`)).status).toBe(200);
+    expect((await fetch(`${face.url}/readyz`)).status).toBe(503);
+    relay.restore();
+    await advanceUntil(clock, () => lines.some((line) => line.includes("answers again")));
+    expect(await held).toBe("1");
+  });
+
+  test("a replaced face does not undo a doubtful write that its successor has served", async () => {
+    const open = newStore(cluster);
+    const relay = await newRelay();
+    const store = await open(relay);
+    const arrival = Promise.withResolvers<void>();
+    const landed = Promise.withResolvers<void>();
+    let writes = 0;
+    const unlucky = overriding(store, {
+      async apply(format, body, options) {
+        const write = () => store.apply(format, body, options);
+        if (format !== "native" || ++writes === 1) return write();
+        // The face cannot confirm its second write, and the network delays its next one.
+        if (writes === 2) return write().finally(() => relay.block());
+        return arrival.promise.then(write).finally(landed.resolve);
+      },
+    });
+    const clock = new ManualClock();
+    const older = await serve(unlucky, {}, { clock });
+    await older.client.put(a, "before");
+    await expect(older.client.put(a, "doubtful")).rejects.toThrow("request timed out");
+    relay.restore();
+    await advanceUntil(clock, () => writes > 2);
+
+    const newer = await serve(await open());
+    expect(await newer.client.text(a)).toBe("doubtful");
+    arrival.resolve();
+    await landed.promise;
+    expect(await (await serve(await open())).client.text(a)).toBe("doubtful");
+  });
+
+  test.for([
+    ["was stored", true, "doubtful"],
+    ["was lost", false, "before"],
+  ] as const)(
+    "a doubtful write that %s is settled as the store has it",
+    async ([, isStored, value]) => {
+      const store = await newStore(cluster)();
+      let writes = 0;
+      const unlucky = overriding(store, {
+        async apply(format, body, options) {
+          if (format !== "native" || ++writes !== 2) return store.apply(format, body, options);
+          if (isStored) await store.apply(format, body, options);
+          throw new BackendError("timeout", "no reply", { outcome: "unknown" });
+        },
+      });
+      const { client, face, lines } = await serve(unlucky);
+      await client.put(a, "before");
+      await expect(client.put(a, "doubtful")).rejects.toThrow("request timed out");
+      await expect.poll(() => client.call(txnMethod, { compare: [{ key: a }] })).toBeDefined();
+      expect(await client.text(a)).toBe(value);
+      expect(lines).not.toContainEqual(expect.stringContaining("another program"));
+      const published = await client.get(a);
+      await face.close();
+      expect(await (await serve(store)).client.get(a)).toEqual(published);
+    },
+  );
+
   test("another program's changes reach clients, with a warning", async () => {
-    const open = newStore();
+    const open = newStore(cluster);
     const { client, lines } = await serve(await open());
     for (let round = 0; round < 10; round++) await client.put(a, configMap("a", `${round}`));
     const other = await open();
@@ -80,7 +194,7 @@ describe.skipIf(server === undefined)("on a shared store", () => {
   });
 
   test("another program restores a snapshot of this run, and revisions do not go back", async () => {
-    const open = newStore();
+    const open = newStore(cluster);
     const { client } = await serve(await open());
     await client.put(a, "old");
     const other = await open();

@@ -12,7 +12,8 @@ import {
   type StoreBackend,
   type StoredEntry,
 } from "@engenho/sdk";
-import { onTestFinished } from "vitest";
+import type { ManualClock } from "@engenho/testbed";
+import { expect, onTestFinished } from "vitest";
 import { startFace } from "../src/create-etcd-face.ts";
 import type { EtcdFace, EtcdFaceOptions } from "../src/index.ts";
 import { defaultTuning, type Tuning } from "../src/storage/engine-options.ts";
@@ -59,6 +60,25 @@ export async function temporaryDirectory(): Promise<string> {
   const directory = await mkdtemp(join(tmpdir(), "engenho-etcd-face-"));
   onTestFinished(() => rm(directory, { recursive: true, force: true }));
   return directory;
+}
+
+/** The store, with some members replaced. */
+export function overriding(store: StoreBackend, members: Partial<StoreBackend>): StoreBackend {
+  return new Proxy(store, {
+    get(target, name) {
+      const member: unknown = Reflect.get(name in members ? members : target, name);
+      return typeof member === "function" ? member.bind(target) : member;
+    },
+  });
+}
+
+/** Moves the clock in small steps, with time for real I/O in between. */
+export async function advanceUntil(clock: ManualClock, isDone: () => boolean): Promise<void> {
+  const step = async (): Promise<boolean> => {
+    if (!isDone()) await clock.move(250);
+    return isDone();
+  };
+  await expect.poll(step, { interval: 5 }).toBe(true);
 }
 
 /** Decides what happens to a driver's write. `store` carries it out. */

@@ -3,6 +3,7 @@
 import { get } from "node:https";
 import { expect, test } from "vitest";
 import { createEtcdFace } from "../src/index.ts";
+import { faceUrl } from "../src/server/face-url.ts";
 import { newIdentity } from "./certificates.ts";
 import { connectTo, memory, serve } from "./support.ts";
 
@@ -42,4 +43,25 @@ test("TLS without a client CA is refused", async () => {
   const { cert, key } = await newIdentity();
   const started = createEtcdFace(await memory(), { tls: { cert, key, clientCa: "" } });
   await expect(started).rejects.toThrow(TypeError);
+});
+
+test.for([
+  ["IP:127.0.0.1", "127.0.0.1"],
+  ["DNS:localhost,DNS:*.example.com,DNS:node.example.com,IP:127.0.0.1", "node.example.com"],
+])("on a wildcard host with a certificate for %s, the URL names %s", async ([names, name]) => {
+  const { cert, key, ca } = await newIdentity(names);
+  expect(faceUrl("0.0.0.0", 2379, { cert, key, clientCa: ca })).toBe(`https://${name}:2379`);
+});
+
+test("new connections use renewed certificates, and invalid ones change nothing", async () => {
+  const [first, second] = [await newIdentity(), await newIdentity()];
+  const { face } = await serve(await memory(), { tls: { ...first, clientCa: first.ca } });
+  expect(() => face.setTls({ ...second, key: first.key, clientCa: second.ca })).toThrow("mismatch");
+  const open = connectTo(face.url, first);
+  await open.put("a", "1");
+  face.setTls({ ...second, clientCa: second.ca });
+  expect(await connectTo(face.url, second).text("a")).toBe("1");
+  expect(await open.text("a")).toBe("1");
+  const outdated = connectTo(face.url, { ...first, ca: second.ca });
+  await expect(outdated.get("a")).rejects.toBeInstanceOf(Error);
 });

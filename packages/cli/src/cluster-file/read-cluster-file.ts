@@ -12,6 +12,7 @@ import {
   etcdOnlyKeys,
   type EtcdSettings,
   isEtcdSetting,
+  writesBehindFace,
 } from "../etcd/etcd-settings.ts";
 import {
   defaultPort,
@@ -167,6 +168,8 @@ class FaceReader {
       if (!owners.includes(served))
         throw setting.error(`applies only to ${owners.join(" and ")} faces`);
     }
+    if (manifests !== undefined && listening.standby?.boolean() === true)
+      throw manifests.error(`cannot be given to a standby, because ${writesBehindFace}`);
     const { place } = Object.values(listening)[0] ?? face;
     const writer = JSON.stringify([hostname(), resolve(this.#file), name.text()]);
     return {
@@ -183,12 +186,24 @@ class FaceReader {
   }
 
   #etcdSettings(settings: Partial<Record<keyof EtcdSettings, Setting>>): EtcdSettings {
-    const { port, host, "etcd-prefix": prefix, "log-requests": logRequests, ...files } = settings;
+    const {
+      port,
+      host,
+      standby,
+      "advertise-url": url,
+      "max-bytes": maxBytes,
+      "etcd-prefix": prefix,
+      "log-requests": logRequests,
+      ...files
+    } = settings;
     const paths = Object.entries(files).map(([key, file]) => [key, this.#path(file)] as const);
     return {
       ...Object.fromEntries(paths),
       port: this.#port("etcd", port),
       host: host?.text(),
+      standby: standby?.boolean(),
+      "advertise-url": url?.text(),
+      "max-bytes": maxBytes?.text(),
       "etcd-prefix": prefix?.text(),
       "log-requests": logRequests?.boolean(),
     };

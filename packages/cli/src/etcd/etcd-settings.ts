@@ -1,6 +1,7 @@
 /** The settings of an etcd face. Flags and cluster files use the same names. */
 
 import type { EtcdFaceOptions } from "@engenho/etcd-face";
+import { isServerUrl, isWildcardHost } from "@engenho/sdk/internal";
 import { type Command, type Options, textOption, UsageError } from "../command.ts";
 import {
   isPort,
@@ -11,14 +12,23 @@ import {
 } from "../server/listener.ts";
 import { readCertificate } from "../server/credentials.ts";
 
-/** The settings that only an etcd face has. */
-export const etcdOnlyKeys = ["client-ca", "etcd-prefix"] as const;
+const etcdOnlyTexts = ["client-ca", "etcd-prefix", "advertise-url", "max-bytes"] as const;
 
-const etcdKeys = ["port", "host", "tls-cert", "tls-key", "client-ca", "etcd-prefix"] as const;
+/** The settings that only an etcd face has. */
+export const etcdOnlyKeys: readonly ((typeof etcdOnlyTexts)[number] | "standby")[] = [
+  ...etcdOnlyTexts,
+  "standby",
+];
+
+type TextKey = "port" | "host" | "tls-cert" | "tls-key" | (typeof etcdOnlyTexts)[number];
+const etcdKeys: readonly TextKey[] = ["port", "host", "tls-cert", "tls-key", ...etcdOnlyTexts];
 
 export type EtcdSettings = Partial<
-  Record<(typeof etcdKeys)[number], string | undefined> & { "log-requests": boolean | undefined }
+  Record<TextKey, string | undefined> & Record<"log-requests" | "standby", boolean | undefined>
 >;
+
+/** Why a standby takes no manifests. */
+export const writesBehindFace = "it would write behind the active face: apply them with kubectl";
 
 /** etcd's port for clients. */
 export const defaultEtcdPort: number = 2379;
@@ -40,6 +50,20 @@ export const etcdOptions: Command["options"] = {
     type: "string",
     value: "PATH",
     help: "with etcd: kube-apiserver's flag of the same name; default: /registry",
+  },
+  standby: {
+    type: "boolean",
+    help: "with etcd: forward to the active face, and take over when it stops",
+  },
+  "advertise-url": {
+    type: "string",
+    value: "URL",
+    help: "with etcd: where clients and standbys reach this face",
+  },
+  "max-bytes": {
+    type: "string",
+    value: "SIZE",
+    help: "with etcd: the quota for all data, as in 512Mi; default: 2Gi",
   },
 };
 
@@ -66,7 +90,11 @@ export function etcdSettingsOf(options: Options): EtcdSettings | undefined {
     const fix = flag === "secure" ? ": use --tls-cert, --tls-key and --client-ca" : "";
     throw new UsageError(`--${flag} cannot be used with --protocol etcd${fix}`);
   }
+  const standby = options["standby"] === true;
+  if (standby && "filename" in options)
+    throw new UsageError(`a standby takes no manifests from -f, because ${writesBehindFace}`);
   return {
+    standby,
     ...Object.fromEntries(etcdKeys.map((key) => [key, textOption(options, key)])),
     "log-requests": options["log-requests"] === true,
   };
@@ -82,7 +110,18 @@ export async function etcdFaceOptionsOf(settings: EtcdSettings): Promise<EtcdFac
       `host ${host} is not a loopback address, so it requires TLS: add tls-cert, tls-key and client-ca`,
     );
   }
+  const { standby = false, "advertise-url": advertiseUrl, "max-bytes": size } = settings;
+  const scheme = tls === undefined ? "http" : "https";
+  if (advertiseUrl !== undefined && !isServerUrl(advertiseUrl, scheme))
+    throw new UsageError(
+      `advertise-url must be ${scheme}://HOST:PORT, with a host that is no wildcard`,
+    );
+  if (standby && advertiseUrl === undefined && host !== undefined && isWildcardHost(host))
+    throw new UsageError(`other faces cannot reach a standby at ${host}: add advertise-url`);
   return {
+    standby,
+    ...(advertiseUrl !== undefined && { advertiseUrl }),
+    ...(size !== undefined && { maxBytes: bytesOf(size) }),
     port: Number(port),
     logRequests: settings["log-requests"] === true,
     ...(host !== undefined && { host }),
@@ -91,7 +130,15 @@ export async function etcdFaceOptionsOf(settings: EtcdSettings): Promise<EtcdFac
   };
 }
 
-async function tlsOf(settings: EtcdSettings): Promise<EtcdFaceOptions["tls"]> {
+function bytesOf(size: string): number {
+  const [, count, unit = ""] = /^([1-9]\d*)(?:([KMG])iB?)?$/.exec(size) ?? [];
+  if (count === undefined)
+    throw new UsageError("max-bytes must be a whole number of bytes, Ki, Mi or Gi, as in 8Gi");
+  return Number(count) * 1024 ** ["", "K", "M", "G"].indexOf(unit);
+}
+
+/** Reads and checks the certificates. Resolves to undefined if the settings name none. */
+export async function tlsOf(settings: EtcdSettings): Promise<EtcdFaceOptions["tls"]> {
   const { "tls-cert": certFile, "tls-key": keyFile, "client-ca": caFile } = settings;
   if ((certFile ?? keyFile ?? caFile) === undefined) return undefined;
   if (!certFile || !keyFile || !caFile)

@@ -6,6 +6,7 @@ import type { Terminal } from "../command.ts";
 import { shellWord } from "../terminal/shell-word.ts";
 import { type EtcdSettings, etcdFaceOptionsOf } from "./etcd-settings.ts";
 import { limitYoungGeneration } from "./limit-young-generation.ts";
+import { withRenewals } from "./with-renewals.ts";
 
 type Listen = (
   store: StoreBackend,
@@ -20,7 +21,11 @@ export async function prepareEtcdFace(settings: EtcdSettings): Promise<Listen> {
   limitYoungGeneration();
   // Other commands should not pay for loading HTTP/2.
   const { createEtcdFace } = await import("@engenho/etcd-face");
-  return (store, hooks) => createEtcdFace(store, { ...options, ...hooks });
+  return async (store, hooks) => {
+    const face = await createEtcdFace(store, { ...options, ...hooks });
+    if (options.tls === undefined) return face;
+    return withRenewals(face, options.tls, settings, (line) => hooks.log?.(line));
+  };
 }
 
 /** Only the flags go to standard output, so that a script can use them. */

@@ -9,6 +9,8 @@ export interface Version extends KeyValue {
   before: Version | undefined;
 }
 
+type Selection = Pick<RangeRequest, "key" | "rangeEnd" | "limit" | "revision" | "countOnly">;
+
 /** A key that exists, or whose deletion has not been compacted. */
 interface Slot {
   readonly key: string;
@@ -88,7 +90,7 @@ export class Keyspace {
   }
 
   /** @throws RpcError If the revision is compacted or in the future. */
-  range({ key, rangeEnd, limit, revision, countOnly }: RangeRequest): {
+  range({ key, rangeEnd, limit, revision, countOnly }: Selection): {
     readonly found: readonly KeyValue[];
     readonly count: number;
   } {

@@ -70,7 +70,7 @@ function keyOfOperation({ range, put, delete: deletion }: Operation): string {
     return put.key;
   }
   if (deletion !== undefined) {
-    if (deletion.rangeEnd !== "") throw unimplemented("a delete of several keys");
+    if (deletion.rangeEnd !== "") throw unimplemented("a transaction on several keys");
     return deletion.key;
   }
   if (range === undefined) throw unimplemented("a nested transaction");
@@ -79,7 +79,7 @@ function keyOfOperation({ range, put, delete: deletion }: Operation): string {
   return range.key;
 }
 
-function checkKey(key: string): void {
+export function checkKey(key: string): void {
   if (key === "") throw etcdError("noKey");
   if (key.length > maxKeyBytes) throw etcdError("tooLarge");
 }

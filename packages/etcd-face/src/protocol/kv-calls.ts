@@ -1,14 +1,16 @@
-/** Answers Range and Txn. Put and DeleteRange are transactions of one operation. */
+/** Answers Range and Txn. Put and DeleteRange are a transaction for each key. */
 
 import type { Draft } from "@engenho/sdk/internal";
 import type { Keyspace } from "../keyspace/keyspace.ts";
 import { type Engine, OutdatedError } from "../storage/engine.ts";
 import { compactionKey } from "../storage/layout.ts";
-import { keyOfTxn } from "./check-request.ts";
+import { checkKey, keyOfTxn } from "./check-request.ts";
 import {
   type Compare,
   compareResults,
   compareTargets,
+  type DeleteRequest,
+  type DeleteResponse,
   headerAt,
   type KeyValue,
   noBytes,
@@ -22,6 +24,9 @@ import { etcdError } from "./rpc-error.ts";
 
 /** How often a transaction is evaluated if other programs keep changing its key. */
 const maxAttempts = 3;
+
+/** Few enough to leave the store to other clients. */
+const deletesAtOnce = 64;
 
 const absent: KeyValue = {
   key: "",
@@ -55,6 +60,35 @@ export function answerTxn(engine: Engine, request: TxnRequest): Promise<Draft<Tx
       }
     }
   });
+}
+
+/**
+ * Deletes the keys that are in the range now. Unlike in etcd, each has its own revision, and a
+ * failure leaves some of them.
+ *
+ * @throws RpcError
+ */
+export async function answerRangeDelete(
+  engine: Engine,
+  request: DeleteRequest,
+): Promise<Draft<DeleteResponse>> {
+  checkKey(request.key);
+  await engine.confirmOwner();
+  const { keyspace } = engine;
+  const { found } = keyspace.range({ ...request, limit: 0, revision: 0, countOnly: false });
+  const deleteOne = async ({ key }: KeyValue): Promise<readonly Draft<KeyValue>[]> => {
+    const deletion = { key, rangeEnd: "", prevKv: true };
+    const success = [{ range: undefined, put: undefined, delete: deletion }];
+    const { responses } = await answerTxn(engine, { compare: [], success, failure: [] });
+    return responses?.[0]?.delete?.prevKvs ?? [];
+  };
+  const deleted: Draft<KeyValue>[] = [];
+  for (let start = 0; start < found.length; start += deletesAtOnce) {
+    const batch = found.slice(start, start + deletesAtOnce);
+    deleted.push(...(await Promise.all(batch.map(deleteOne))).flat());
+  }
+  const prevKvs = request.prevKv ? deleted : [];
+  return { header: headerAt(keyspace.revision), deleted: deleted.length, prevKvs };
 }
 
 async function evaluate(

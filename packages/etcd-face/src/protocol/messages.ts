@@ -362,6 +362,19 @@ export const statusMethod: Method<object, StatusResponse> = {
     dbSizeInUse: field(9, integer, 0),
   }),
 };
+/** The face never has an alarm, so the response needs no list. */
+export const alarmMethod: Method<{ readonly action: number }, WithHeader> = {
+  path: "/etcdserverpb.Maintenance/Alarm",
+  request: message({ action: field(1, integer, 0) }),
+  response: message({ header: nested(1, header) }),
+};
+export const alarmActions = { get: 0, activate: 1, deactivate: 2 } as const;
+export const defragmentMethod: Method<object, WithHeader> = {
+  path: "/etcdserverpb.Maintenance/Defragment",
+  request: message({}),
+  response: message({ header: nested(1, header) }),
+};
+export const snapshotPath = "/etcdserverpb.Maintenance/Snapshot";
 export const memberListMethod: Method<
   object,
   WithHeader & { readonly members: readonly Member[] }

@@ -3,9 +3,12 @@
 import type { Draft } from "@engenho/sdk/internal";
 import type { Engine } from "../storage/engine.ts";
 import { checkRange, decodeRequest } from "./check-request.ts";
-import { answerRange, answerTxn } from "./kv-calls.ts";
+import { answerRange, answerRangeDelete, answerTxn } from "./kv-calls.ts";
 import {
+  alarmActions,
+  alarmMethod,
   compactMethod,
+  defragmentMethod,
   deleteMethod,
   grantMethod,
   headerAt,
@@ -16,10 +19,11 @@ import {
   type OperationResponse,
   putMethod,
   rangeMethod,
+  snapshotPath,
   statusMethod,
   txnMethod,
 } from "./messages.ts";
-import { etcdError, unimplemented } from "./rpc-error.ts";
+import { etcdError, RpcError, unimplemented } from "./rpc-error.ts";
 import { type Send, WatchCall, type WatcherCount } from "./watch-call.ts";
 
 /** The bytes before each gRPC message: a flag for compression, and the length. */
@@ -31,7 +35,7 @@ export const framePrefixBytes = 5;
 export type UnaryHandler = (request: Uint8Array) => Buffer | Promise<Buffer>;
 
 /** kube-apiserver serves consistent lists from its cache only with etcd 3.5.13 or later. */
-const etcdVersion = "3.6.0";
+export const etcdVersion = "3.6.0";
 
 const noOperation: Operation = { range: undefined, put: undefined, delete: undefined };
 
@@ -53,7 +57,10 @@ export class Service {
 
     this.#onWrite(txnMethod, (request) => answerTxn(engine, request));
     this.#onWrite(putMethod, async (put) => (await this.#alone({ put }))?.put ?? {});
-    this.#onWrite(deleteMethod, async (one) => (await this.#alone({ delete: one }))?.delete ?? {});
+    this.#onWrite(deleteMethod, async (request) => {
+      if (request.rangeEnd !== "") return answerRangeDelete(engine, request);
+      return (await this.#alone({ delete: request }))?.delete ?? {};
+    });
     this.#onRead(rangeMethod, (request) => {
       checkRange(request);
       return answerRange(keyspace, request);
@@ -73,6 +80,17 @@ export class Service {
       dbSizeInUse: keyspace.bytes,
       leader: memberId,
     }));
+    this.#onRead(alarmMethod, ({ action }) => {
+      if (action === alarmActions.activate) throw unimplemented("raising an alarm");
+      return { header: headerAt(keyspace.revision) };
+    });
+    // The store holds no history, so there is no space to free.
+    this.#onRead(defragmentMethod, () => ({ header: headerAt(keyspace.revision) }));
+    this.unary.set(snapshotPath, () => {
+      const address = url.startsWith("https:") ? `'${url}?ca=FILE&cert=FILE&key=FILE'` : url;
+      const message = `this server has no etcd database to save: run engenho snapshot ${address} backup.cbor`;
+      throw new RpcError("Unimplemented", message);
+    });
     this.#onRead(memberListMethod, () => ({
       header: headerAt(keyspace.revision),
       members: [{ id: memberId, name: "engenho", clientUrls: [url] }],

@@ -1,11 +1,16 @@
 /** One port for gRPC over HTTP/2, and for health checks and metrics over either version of HTTP. */
 
-import { createServer as createHttp2Server, type ServerHttp2Stream } from "node:http2";
+import { createServer as createHttp2Server } from "node:http2";
 import { type AddressInfo, createServer, type Server, type Socket } from "node:net";
-import { createServer as createTlsServer, type TLSSocket } from "node:tls";
+import {
+  createServer as createTlsServer,
+  type Server as TlsServer,
+  type TLSSocket,
+} from "node:tls";
 import { listenError } from "@engenho/sdk/internal";
 import type { EtcdFaceTls } from "../etcd-face-options.ts";
-import { streamWindowBytes } from "./grpc-calls.ts";
+import type { Forwarder } from "./forwarder.ts";
+import { GrpcCalls, streamWindowBytes } from "./grpc-calls.ts";
 
 /** A plain HTTP response. */
 export interface Page {
@@ -14,14 +19,14 @@ export interface Page {
   readonly body: string | Uint8Array;
 }
 
-export interface Handlers {
-  readonly onCall: (stream: ServerHttp2Stream, path: string) => void;
-  /** Returns undefined for an unknown path. */
-  readonly onPage: (path: string, host: string) => Promise<Page> | undefined;
-}
+/** Resolves to undefined for an unknown path. */
+type PageHandler = (path: string, host: string) => Promise<Page | undefined>;
 
 /** kube-apiserver opens a connection for each resource, including each custom one. */
 const maxConnections = 8_192;
+
+/** gRPC clients give up after 20 s, which a socket that is not read does not show. */
+const maxHoldMs = 30_000;
 
 /** The first byte of HTTP/2's connection preface. */
 const prefaceStart = "P".charCodeAt(0);
@@ -47,20 +52,40 @@ const notFound: Page = {
 
 function ignore(): void {}
 
-/** Accepts connections at once, and answers them after {@link serve}. */
+/**
+ * Answers connections, forwards them, or holds them. Holding applies only to HTTP/2, so that health
+ * checks always get an answer, while a gRPC client waits or prefers its other endpoints.
+ */
 export class Listener {
   readonly #server: Server;
+  /** These three do not listen. They are given the connections that are not forwarded. */
+  readonly #tls: TlsServer | undefined;
+  readonly #http1: Server;
+  readonly #http2: Server;
+  readonly #onPage: PageHandler;
   readonly #sockets = new Set<Socket>();
-  readonly #dispatch = Promise.withResolvers<(socket: Socket, isHttp2: boolean) => void>();
+  readonly #held = new Map<Socket, NodeJS.Timeout>();
+  /** The HTTP/2 connections that this face answers. */
+  readonly #served = new Set<Socket>();
+  #target: GrpcCalls | Forwarder | undefined;
 
   /** @param warn Receives the reason for each client whose certificate is refused. */
-  constructor(tls: EtcdFaceTls | undefined, warn: (line: string) => void) {
-    this.#server = tls === undefined ? this.#plainServer() : this.#tlsServer(tls, warn);
-    this.#server.maxConnections = maxConnections;
-    this.#server.on("connection", (socket: Socket) => {
+  constructor(tls: EtcdFaceTls | undefined, onPage: PageHandler, warn: (line: string) => void) {
+    this.#onPage = onPage;
+    this.#tls = tls && this.#tlsServer(tls, warn);
+    this.#http1 = this.#http1Server();
+    this.#http2 = this.#http2Server();
+    this.#server = createServer({ noDelay: true }, (socket) => {
       this.#sockets.add(socket);
       socket.on("error", ignore).once("close", () => this.#sockets.delete(socket));
+      void this.#accept(socket);
     });
+    this.#server.maxConnections = maxConnections;
+  }
+
+  /** Whether this face answers calls itself. */
+  get isServing(): boolean {
+    return this.#target instanceof GrpcCalls;
   }
 
   /** Resolves to the port. @throws BackendError `conflict`, `permission_denied`, `unavailable`. */
@@ -72,55 +97,123 @@ export class Listener {
     });
   }
 
-  serve({ onCall, onPage }: Handlers): void {
-    const pageAt = (url = "", host = ""): Promise<Page> =>
-      onPage(url.split("?", 1)[0] ?? "", host) ?? Promise.resolve(notFound);
-    const http2 = createHttp2Server(http2Options);
-    http2.on("session", (session) => {
-      session.on("error", ignore).setLocalWindowSize(16 * streamWindowBytes);
-    });
-    http2.on("stream", (stream, headers) => {
-      stream.on("error", ignore);
-      if (headers["content-type"]?.startsWith("application/grpc") === true) {
-        onCall(stream, headers[":path"] ?? "");
-        return;
-      }
-      void pageAt(headers[":path"], headers[":authority"]).then(({ code, contentType, body }) => {
-        if (stream.destroyed || stream.closed) return;
-        stream.respond({ ":status": code, "content-type": contentType });
-        if (stream.writable) stream.end(body);
-      });
-    });
-    // An import of node:http would also load Node's WebSocket client, which takes 10 MB.
-    const http1 = process.getBuiltinModule("node:http").createServer((request, response) => {
-      void pageAt(request.url, request.headers.host).then(({ code, contentType, body }) => {
-        response.writeHead(code, { "content-type": contentType, connection: "close" }).end(body);
-      });
-    });
-    this.#dispatch.resolve((socket, isHttp2) => {
-      if (!socket.destroyed) (isHttp2 ? http2 : http1).emit("connection", socket);
-    });
+  /** Ends the connections of the last target. Without a new one, connections are held. */
+  route(target: GrpcCalls | Forwarder | undefined): void {
+    if (!(this.#target instanceof GrpcCalls)) this.#target?.close();
+    for (const socket of this.#served) socket.destroy();
+    this.#target = target;
+    if (this.isServing) for (const socket of this.#held.keys()) this.#serve(socket);
+    else if (target !== undefined) this.dropHeld();
+  }
+
+  /** Makes held clients connect again. Their TLS has ended here, so they cannot be forwarded. */
+  dropHeld(): void {
+    for (const socket of this.#held.keys()) socket.destroy();
+  }
+
+  /** @throws TypeError If the listener has no TLS. */
+  setTls({ cert, key, clientCa }: EtcdFaceTls): void {
+    if (this.#tls === undefined) throw new TypeError("the face was started without tls");
+    this.#tls.setSecureContext({ cert, key, ca: clientCa });
   }
 
   async close(): Promise<void> {
+    this.route(undefined);
     for (const socket of this.#sockets) socket.destroy();
     if (this.#server.listening) await new Promise((resolve) => this.#server.close(resolve));
   }
 
-  #plainServer(): Server {
-    return createServer((socket) => {
-      socket.once("readable", () => {
-        const start = socket.read() as Buffer | null;
-        if (start === null) return;
-        socket.unshift(start);
-        this.#handOver(socket, start[0] === prefaceStart);
+  async #accept(socket: Socket): Promise<void> {
+    const target = this.#target;
+    if (target !== undefined && !(target instanceof GrpcCalls)) {
+      if ((await target.forward(socket)) || socket.destroyed) return;
+      if (target !== this.#target) return this.#accept(socket);
+    }
+    if (this.#tls !== undefined) {
+      this.#tls.emit("connection", socket);
+      return;
+    }
+    socket.once("readable", () => {
+      const start = socket.read() as Buffer | null;
+      if (start === null) return;
+      socket.unshift(start);
+      queueMicrotask(() => this.#handOver(socket, start[0] === prefaceStart));
+    });
+  }
+
+  #handOver(socket: Socket, isHttp2: boolean): void {
+    if (socket.destroyed) return;
+    if (!isHttp2) {
+      this.#http1.emit("connection", socket);
+      return;
+    }
+    socket.once("close", () => {
+      this.#stopHolding(socket);
+      this.#served.delete(socket);
+    });
+    const target = this.#target;
+    if (target instanceof GrpcCalls) this.#serve(socket);
+    else if (target?.isReachable === true) socket.destroy();
+    else {
+      const timer = setTimeout(() => socket.destroy(), maxHoldMs);
+      this.#held.set(socket, timer.unref());
+    }
+  }
+
+  #serve(socket: Socket): void {
+    this.#stopHolding(socket);
+    if (socket.destroyed) return;
+    this.#served.add(socket);
+    this.#http2.emit("connection", socket);
+  }
+
+  #stopHolding(socket: Socket): void {
+    clearTimeout(this.#held.get(socket));
+    this.#held.delete(socket);
+  }
+
+  async #pageAt(url = "", host = ""): Promise<Page> {
+    return (await this.#onPage(url.split("?", 1)[0] ?? "", host)) ?? notFound;
+  }
+
+  #http2Server(): Server {
+    const http2 = createHttp2Server(http2Options);
+    http2.on("session", (session) => {
+      session.on("error", ignore).setLocalWindowSize(16 * streamWindowBytes);
+    });
+    return http2.on("stream", (stream, headers) => {
+      stream.on("error", ignore);
+      if (headers["content-type"]?.startsWith("application/grpc") === true) {
+        if (this.#target instanceof GrpcCalls) this.#target.handle(stream, headers[":path"] ?? "");
+        return;
+      }
+      void this.#pageAt(headers[":path"], headers[":authority"]).then(
+        ({ code, contentType, body }) => {
+          if (stream.destroyed || stream.closed) return;
+          stream.respond({ ":status": code, "content-type": contentType });
+          if (stream.writable) stream.end(body);
+        },
+      );
+    });
+  }
+
+  #http1Server(): Server {
+    // An import of node:http would also load Node's WebSocket client, which takes 10 MB.
+    return process.getBuiltinModule("node:http").createServer((request, response) => {
+      void this.#pageAt(request.url, request.headers.host).then(({ code, contentType, body }) => {
+        response.writeHead(code, { "content-type": contentType, connection: "close" }).end(body);
       });
     });
   }
 
-  #tlsServer({ cert, key, clientCa }: EtcdFaceTls, warn: (line: string) => void): Server {
+  #tlsServer({ cert, key, clientCa }: EtcdFaceTls, warn: (line: string) => void): TlsServer {
     const options = { cert, key, ca: clientCa, requestCert: true, rejectUnauthorized: true };
-    const server = createTlsServer({ ...options, ALPNProtocols: ["h2", "http/1.1"] }, (socket) =>
+    // A health check offers both protocols, and must not get the one that is held.
+    const choose = ({ protocols }: { protocols: readonly string[] }): string | undefined => {
+      const preferred = this.isServing ? ["h2", "http/1.1"] : ["http/1.1", "h2"];
+      return preferred.find((protocol) => protocols.includes(protocol));
+    };
+    const server = createTlsServer({ ...options, ALPNCallback: choose }, (socket) =>
       this.#handOver(socket.on("error", ignore), socket.alpnProtocol === "h2"),
     );
     return server.on("tlsClientError", (error: NodeJS.ErrnoException, socket: TLSSocket) => {
@@ -131,9 +224,5 @@ export class Listener {
         `refused a connection (${reason}): a client needs TLS, and a certificate that the client CA has signed`,
       );
     });
-  }
-
-  #handOver(socket: Socket, isHttp2: boolean): void {
-    void this.#dispatch.promise.then((dispatch) => dispatch(socket, isHttp2));
   }
 }

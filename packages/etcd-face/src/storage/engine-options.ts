@@ -1,6 +1,6 @@
 /** What the engine depends on. Tests replace the clocks and the sizes. */
 
-import { type BackendError, type Clock, systemClock } from "@engenho/sdk";
+import { type Clock, systemClock } from "@engenho/sdk";
 
 export interface Tuning {
   readonly clock: Clock;
@@ -28,6 +28,4 @@ export interface EngineOptions extends Tuning {
   /** The size of the data beyond which writes that add to it are refused. */
   readonly maxBytes: number;
   readonly warn: (line: string) => void;
-  /** Called when another face has taken the store over. */
-  readonly onLost: (error: BackendError) => void;
 }

@@ -13,14 +13,15 @@ import { Leases } from "../keyspace/leases.ts";
 import { Publisher } from "../keyspace/publisher.ts";
 import { type KeyValue, noBytes } from "../protocol/messages.ts";
 import { etcdError, RpcError, toRpcError } from "../protocol/rpc-error.ts";
+import { isInSharedPart } from "./check-store.ts";
 import type { EngineOptions } from "./engine-options.ts";
-import { type Home, Homes } from "./homes.ts";
-import { Layout, recordRef } from "./layout.ts";
-import { loadKeys, unusableWarning } from "./load-keys.ts";
-import { findResource, readResource } from "./read-resource.ts";
-import { Sender } from "./send-write.ts";
+import type { Home, Homes } from "./homes.ts";
+import { type Layout, recordRef } from "./layout.ts";
+import { unusableWarning } from "./load-keys.ts";
+import { findResource, type FoundKey, readResource } from "./read-resource.ts";
+import { Sender, unknownRevision } from "./send-write.ts";
 import { StalledKinds } from "./stalled-kinds.ts";
-import { StateRecord } from "./state-record.ts";
+import type { StateRecord } from "./state-record.ts";
 import { encodeKey } from "./stored-key.ts";
 
 /**
@@ -46,7 +47,7 @@ export class OutdatedError extends RpcError {
   }
 }
 
-interface Loaded {
+export interface Loaded {
   readonly state: StateRecord;
   readonly layout: Layout;
   readonly homes: Homes;
@@ -73,7 +74,7 @@ export class Engine {
   #issued: number;
   #isStopped = false;
 
-  private constructor(store: StoreBackend, options: EngineOptions, loaded: Loaded) {
+  constructor(store: StoreBackend, options: EngineOptions, loaded: Loaded) {
     this.#store = store;
     this.#options = options;
     this.#state = loaded.state;
@@ -85,24 +86,6 @@ export class Engine {
     this.keyspace = new Keyspace(loaded.keys, loaded.revision);
     this.leases = new Leases(options.now);
     for (const key of loaded.keys) this.leases.track(undefined, key);
-  }
-
-  /**
-   * Takes the store over before it loads it, so that the load has all that an earlier face
-   * acknowledged.
-   */
-  static async open(store: StoreBackend, options: EngineOptions): Promise<Engine> {
-    const state = new StateRecord(store, options.revisionBlock, options.onLost);
-    // The clock, in microseconds, covers a state record that was lost or restored from a snapshot.
-    let revision = await state.takeOver(Math.floor(options.now()) * 1_000);
-    const layout = new Layout(options.prefix);
-    const homes = new Homes();
-    const found = await loadKeys(store, layout, homes, options.warn);
-    for (const { modRevision } of found) revision = Math.max(revision, modRevision + 2);
-    if (revision >= state.ceiling) await state.raise(revision);
-    const adoptedAt = { createRevision: revision - 1, modRevision: revision - 1 };
-    const keys = found.map((key) => (key.isAdopted ? { ...key, ...adoptedAt } : key));
-    return new Engine(store, options, { state, layout, homes, keys, revision });
   }
 
   /** Whether each answer needs {@link confirmOwner}. */
@@ -177,7 +160,9 @@ export class Engine {
   async #attempt(home: Home, content: Content, attempt: number): Promise<number | undefined> {
     let hasEffect = attempt > 0;
     try {
+      if (this.#state.isStale) await this.#state.refresh();
       while (this.#mustReserve()) await this.#state.raise(this.#issued);
+      if (this.#isStopped) throw etcdError("stopped");
     } catch (error) {
       throw hasEffect ? this.#doubt(home, error) : toRpcError(error);
     }
@@ -240,19 +225,24 @@ export class Engine {
     this.onPublish();
   }
 
-  /**
-   * No client has seen the write, so it is undone. Meanwhile the key can be read, but not written.
-   */
+  /** Until the write is settled, the key can be read, but not written. */
   #doubt(home: Home, cause: unknown): RpcError {
     this.#doubtful.add(home.key);
-    void this.#undo(home);
+    void this.#settle(home);
     return etcdError("timedOut", cause);
   }
 
-  async #undo(home: Home): Promise<void> {
+  /**
+   * In a local part no client has seen the write, so it is undone. In a shared part a newer face
+   * may have served it by the time an undo arrives. There it is published if it was stored.
+   */
+  async #settle(home: Home): Promise<void> {
     for (let pauseMs = 20; !this.#isStopped; pauseMs = Math.min(2 * pauseMs, 1_000)) {
       try {
-        await this.#sender.undo(home, this.keyspace.get(home.key), () => this.confirmOwner());
+        if (isInSharedPart(this.#store, home.ref)) {
+          home.revision = unknownRevision;
+          await this.#absorb(home.key, home.ref);
+        } else await this.#sender.undo(home, this.keyspace.get(home.key));
         this.#doubtful.delete(home.key);
         this.#vacate(home.key);
         return;
@@ -266,8 +256,7 @@ export class Engine {
   async #absorb(key: string, ref: ResourceRef): Promise<boolean> {
     const resource = await findResource(this.#store, ref);
     await this.confirmOwner();
-    while (this.#mustReserve()) await this.#state.raise(this.#issued);
-    let home = this.homes.of(key);
+    const home = this.homes.of(key);
     if (home !== undefined && referenceKey(home.ref) !== referenceKey(ref)) {
       this.#setUnusable(ref, resource !== undefined);
       return false;
@@ -275,21 +264,47 @@ export class Engine {
     if (resource?.revision === home?.revision) return false;
     const read = resource && readResource(resource, this.#layout);
     const found = read?.key === key ? read : undefined;
+    const next: Home = { key, ref, revision: resource?.revision, format: found?.format };
+    await this.#publishFound(next, found);
     if (found === undefined) {
       if (home !== undefined) this.homes.remove(home);
       this.#setUnusable(ref, resource !== undefined);
-    } else {
-      home ??= this.homes.add(key, ref);
-      home.revision = resource?.revision;
-      home.format = found.format;
-    }
-    if (isSameContent(found, this.keyspace.get(key))) return true;
-    this.#options.warn(
-      `another program or a restore has changed ${formatReference(ref)} in the store: kube-apiserver sees the change, but has not checked it`,
-    );
-    const change = this.#nextChange(key, found);
-    await this.#publisher.finish(this.#publisher.begin(change, maxWaitMs, () => {}));
+    } else this.homes.set(next);
     return true;
+  }
+
+  /**
+   * A restore or a late write leaves an old revision in the store. The published one replaces it
+   * there, or the key's revision would go back at the next start.
+   */
+  async #publishFound(home: Home, found: FoundKey | undefined): Promise<void> {
+    const hasRevision = found?.isAdopted === false;
+    const published = this.keyspace.get(home.key);
+    if (isSameContent(found, published)) {
+      if (hasRevision && published !== undefined && published.modRevision !== found.modRevision)
+        await this.#sender.renumber(home, published);
+      return;
+    }
+    if (!this.#doubtful.has(home.key)) {
+      this.#options.warn(
+        `another program, a restore or a late write has changed ${formatReference(home.ref)} in the store: kube-apiserver sees the change, but may not have checked it`,
+      );
+    }
+    for (let waitMs = maxWaitMs; ; waitMs *= 2) {
+      while (this.#mustReserve()) await this.#state.raise(this.#issued);
+      const change = this.#nextChange(home.key, found);
+      const turn = this.#publisher.begin(change, waitMs, () => {});
+      try {
+        if (hasRevision) {
+          await this.#sender.renumber(home, change);
+          await this.confirmOwner();
+        }
+      } catch (error) {
+        this.#publisher.drop(turn);
+        throw error;
+      }
+      if (await this.#publisher.finish(turn)) return;
+    }
   }
 
   #setUnusable(ref: ResourceRef, exists: boolean): void {

@@ -37,11 +37,15 @@ export class Homes {
 
   add(key: string, ref: ResourceRef): Home {
     const home: Home = { key, ref, revision: undefined, format: undefined };
-    const id = referenceKey(ref);
-    this.#byKey.set(key, home);
+    this.set(home);
+    return home;
+  }
+
+  set(home: Home): void {
+    const id = referenceKey(home.ref);
+    this.#byKey.set(home.key, home);
     this.#byRef.set(id, home);
     this.#unusable.delete(id);
-    return home;
   }
 
   remove({ key, ref }: Home): void {

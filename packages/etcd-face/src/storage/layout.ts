@@ -41,6 +41,7 @@ const clusterKinds = [
   "PersistentVolume",
   "PriorityClass",
   "PriorityLevelConfiguration",
+  "ResourcePoolStatusRequest",
   "ResourceSlice",
   "RuntimeClass",
   "ServiceCIDR",
@@ -53,6 +54,15 @@ const clusterKinds = [
   "VolumeAttachment",
   "VolumeAttributesClass",
 ];
+
+/** With those of Kubernetes 1.36 and 1.37. */
+const kindsInNamespaces = new Set([
+  ...namespacedKinds,
+  "CompositePodGroup",
+  "Eviction",
+  "EvictionRequest",
+  "PodGroup",
+]);
 
 /** The folders that are not the kind's plural. */
 const irregularPaths: Readonly<Record<string, string>> = {
@@ -71,9 +81,12 @@ const housekeepingPaths = new Set(["health", "masterleases", "peerserverleases",
 /** The key in which kube-apiservers agree on who compacts. It has no prefix. */
 export const compactionKey = "compact_rev_key";
 
-const builtInFolders = [...namespacedKinds, ...clusterKinds].map((kind): Folder => {
+/** Where k3s keeps its encrypted certificates, outside the prefix. */
+const bootstrapFolder = "/bootstrap/";
+
+const builtInFolders = [...kindsInNamespaces, ...clusterKinds].map((kind): Folder => {
   const plural = `${kind.toLowerCase().replace(/y$/, "ie").replace(/ss$/, "sse")}s`;
-  return { kind, path: irregularPaths[kind] ?? plural, isNamespaced: namespacedKinds.has(kind) };
+  return { kind, path: irregularPaths[kind] ?? plural, isNamespaced: kindsInNamespaces.has(kind) };
 });
 
 /** The folders of the built-in kinds and of the stored definitions. */
@@ -141,14 +154,14 @@ export class Layout {
 
   /** Explains why a key that should name an object has no kind. Undefined if nothing is wrong. */
   problemOf(key: string): string | undefined {
-    if (key === compactionKey) return undefined;
+    if (key === compactionKey || key.startsWith(bootstrapFolder)) return undefined;
     if (!key.startsWith(this.#prefix))
       return `keys outside ${fromKey(this.#prefix)} have no kind: give the face and kube-apiserver the same --etcd-prefix`;
     const segments = this.#segmentsOf(key);
     const [first = "", second = ""] = segments;
     if (housekeepingPaths.has(first) || this.#folderOf(segments) !== undefined) return undefined;
     return first.includes(".")
-      ? `${second}.${first} has no usable definition: do not encrypt customresourcedefinitions`
+      ? `${second}.${first} has no usable definition: restart the face once that is stored, and do not encrypt customresourcedefinitions`
       : `${first} is not a built-in resource that this version knows`;
   }
 

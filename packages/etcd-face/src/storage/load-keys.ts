@@ -5,16 +5,19 @@ import {
   type ListOptions,
   type ResourceRef,
   type StoreBackend,
+  systemClock,
 } from "@engenho/sdk";
-import { etcdRecordKinds, sharesBytes } from "@engenho/sdk/internal";
-import type { Homes } from "./homes.ts";
+import { etcdRecordKinds, sharesBytes, TimeSlices } from "@engenho/sdk/internal";
+import type { Home, Homes } from "./homes.ts";
 import { definitionKind, type Layout } from "./layout.ts";
 import { type FoundKey, readResource } from "./read-resource.ts";
 
 /** The Namespaces that kube-apiserver creates by itself. */
 const systemNamespaces = new Set(["default", "kube-node-lease", "kube-public", "kube-system"]);
 
-const withoutCopies: ListOptions & { readonly [sharesBytes]: true } = { [sharesBytes]: true };
+export const withoutCopies: ListOptions & { readonly [sharesBytes]: true } = {
+  [sharesBytes]: true,
+};
 
 /**
  * The kinds that can hold keys. Definitions come first, because they say where their objects' keys
@@ -26,6 +29,14 @@ export async function kindsToRead(store: StoreBackend): Promise<readonly string[
   return [definitionKind, ...others];
 }
 
+interface LoadedKeys {
+  readonly found: readonly FoundKey[];
+  /**
+   * The `EtcdKey` resources whose key is also stored under its kind, in the same version or later.
+   */
+  readonly leftovers: readonly Home[];
+}
+
 /**
  * Fills `layout` and `homes`, and returns the keys. Resources that other programs wrote are adopted
  * as they are: they are rewritten only when a client changes them.
@@ -35,25 +46,35 @@ export async function loadKeys(
   layout: Layout,
   homes: Homes,
   warn: (line: string) => void,
-): Promise<readonly FoundKey[]> {
+): Promise<LoadedKeys> {
   const keys = new Map<string, FoundKey>();
   const unusable: ResourceRef[] = [];
+  const leftovers: Home[] = [];
+  const setAside = (home: Home): void => {
+    if (home.ref.kind === etcdRecordKinds.key) leftovers.push(home);
+    else unusable.push(home.ref);
+  };
+  // Heartbeats must go on during a long load, or a standby would take over.
+  const slices = TimeSlices.of(systemClock);
   for (const kind of await kindsToRead(store)) {
     for (const resource of (await store.list(kind, undefined, "native", withoutCopies)).items) {
+      if (slices.isOver) await slices.pause();
+      const { ref, revision } = resource;
       const found = readResource(resource, layout);
-      const rival = found && keys.get(found.key);
-      if (found === undefined || (rival !== undefined && rival.modRevision >= found.modRevision)) {
-        unusable.push(resource.ref);
+      if (found === undefined) {
+        unusable.push(ref);
         continue;
       }
-      const rivalHome = homes.of(found.key);
-      if (rivalHome !== undefined) {
-        homes.remove(rivalHome);
-        unusable.push(rivalHome.ref);
+      const home: Home = { key: found.key, ref, revision, format: found.format };
+      const rival = homes.of(found.key);
+      if (rival !== undefined) {
+        const lead = found.modRevision - (keys.get(found.key)?.modRevision ?? 0);
+        const wins = lead > 0 || (lead === 0 && rival.ref.kind === etcdRecordKinds.key);
+        setAside(wins ? rival : home);
+        if (!wins) continue;
+        homes.remove(rival);
       }
-      const home = homes.add(found.key, resource.ref);
-      home.revision = resource.revision;
-      home.format = found.format;
+      homes.set(home);
       keys.set(found.key, found);
       layout.track(found.key, found.value);
     }
@@ -61,6 +82,10 @@ export async function loadKeys(
   for (const ref of unusable) homes.setUnusable(ref, true);
   for (const refs of Map.groupBy(unusable, ({ kind }) => kind).values())
     warn(unusableWarning(refs));
+  return { found: [...keys.values()], leftovers };
+}
+
+export function warnOfMissingNamespaces(homes: Homes, warn: (line: string) => void): void {
   const missing = missingNamespaces(homes);
   if (missing.length > 0) {
     const names = `${missing.slice(0, 5).join(", ")}${missing.length > 5 ? " and others" : ""}`;
@@ -68,7 +93,6 @@ export async function loadKeys(
       `there are objects, but no Namespace, in ${names}: kube-apiserver refuses changes there until you run kubectl create namespace`,
     );
   }
-  return [...keys.values()];
 }
 
 /** Says that resources of one kind hold no key. */

@@ -10,7 +10,7 @@ import {
 import { etcdRecordKinds } from "@engenho/sdk/internal";
 import type { Engine } from "./engine.ts";
 import { definitionKind } from "./layout.ts";
-import { kindsToRead } from "./load-keys.ts";
+import { kindsToRead, withoutCopies } from "./load-keys.ts";
 
 /** What the store last reported about a resource. */
 interface Sighting {
@@ -128,7 +128,7 @@ export class OutsideWrites {
   async #list(kind: string): Promise<void> {
     this.#kindsToList.delete(kind);
     try {
-      const { items } = await this.#store.list(kind, undefined, "native");
+      const { items } = await this.#store.list(kind, undefined, "native", withoutCopies);
       // A watch event that arrived during the list may be newer, so it is kept.
       const seen = new Map<string, Sighting>();
       for (const { ref } of this.#engine.homes.all())

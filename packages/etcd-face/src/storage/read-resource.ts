@@ -6,13 +6,11 @@ import {
   decodeEnvelope,
   detectFormat,
   type Envelope,
-  readJson,
   type Resource,
   type ResourceRef,
   referenceKey,
   type StoreBackend,
   transcode,
-  writeJson,
 } from "@engenho/sdk";
 import type { KeyValue } from "../protocol/messages.ts";
 import { completeManifest } from "./complete-manifest.ts";
@@ -67,9 +65,8 @@ function adoptedValue(envelope: Envelope, objectRef: ResourceRef): Uint8Array | 
   const format = envelope.format ?? detectFormat(payload, ref, adapters, inNamespace);
   if (format !== "json" && format !== "yaml") return undefined;
   try {
-    const manifest = readJson(transcode(payload, format, "json", adapters, ref));
-    const complete = completeManifest(manifest, objectRef);
-    return complete === undefined ? undefined : writeJson(complete);
+    const json = format === "json" ? payload : transcode(payload, format, "json", adapters, ref);
+    return completeManifest(json, objectRef);
   } catch (error) {
     if (BackendError.is(error)) return undefined;
     throw error;

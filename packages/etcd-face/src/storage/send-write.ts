@@ -9,7 +9,10 @@ import { findResource } from "./read-resource.ts";
 import { encodeKey } from "./stored-key.ts";
 
 /** A revision that no resource has. */
-const unknownRevision = "unknown" as Revision;
+export const unknownRevision: Revision = "unknown" as Revision;
+
+/** The errors that a second attempt would get too. */
+const lastingRefusals = new Set(["no_space", "permission_denied", "too_large"]);
 
 /** Writes resources only if they are as the face last saw them, where the store can check that. */
 export class Sender {
@@ -28,6 +31,18 @@ export class Sender {
     home.revision = (await this.#store.apply("native", envelope, options)).revision;
   }
 
+  /**
+   * Stores the resource's own value again, with other revisions. It gives up if the store refuses
+   * for good, because a key in a full store must still be published before it can be deleted.
+   */
+  async renumber(home: Home, version: KeyValue): Promise<void> {
+    try {
+      await this.put(home, encodeKey(home.ref, version, home.format).envelope);
+    } catch (error) {
+      if (!BackendError.is(error) || !lastingRefusals.has(error.code)) throw error;
+    }
+  }
+
   async delete(home: Home): Promise<void> {
     // A delete that was overtaken has nothing left to do at its second attempt.
     if (home.revision === undefined) return;
@@ -38,17 +53,9 @@ export class Sender {
   /**
    * Makes the store hold the published version again, after a write that may have happened. Reading
    * is not enough: a read may come from a stale cache, which the SDK corrects only before a write.
-   *
-   * @param confirmOwner Runs between the read and the conditional write, so that no write of a
-   *   newer face is undone.
    */
-  async undo(
-    home: Home,
-    published: KeyValue | undefined,
-    confirmOwner: () => Promise<unknown>,
-  ): Promise<void> {
+  async undo(home: Home, published: KeyValue | undefined): Promise<void> {
     home.revision = (await findResource(this.#store, home.ref))?.revision;
-    await confirmOwner();
     if (published !== undefined) {
       await this.put(home, encodeKey(home.ref, published, home.format).envelope);
       return;

@@ -11,38 +11,56 @@ import {
   type Revision,
   type StoreBackend,
 } from "@engenho/sdk";
-import { etcdRecordKinds } from "@engenho/sdk/internal";
-import { hasPreconditions } from "./check-store.ts";
+import { hasPreconditions, isInSharedPart, stateRef } from "./check-store.ts";
+import type { Tuning } from "./engine-options.ts";
 import { findResource } from "./read-resource.ts";
-
-const ref = { kind: etcdRecordKinds.state, name: "state" };
 
 /** An older face can change the record between a read and a write, but not often. */
 const maxTakeOverAttempts = 5;
 
-interface State {
+/** A write needs a confirmation that is younger than this. Each heartbeat is one. */
+const freshMs = 1_500;
+
+/** The record as it was read. */
+export interface State {
+  /** The store's revision of the record. */
+  readonly revision: Revision | "absent";
   readonly ceiling: number;
-  readonly owner: unknown;
+  /** The id of the active face, unless it has stopped. */
+  readonly owner: string | undefined;
+  /** Where standbys reach the owner. */
+  readonly url: string | undefined;
+  /** False if the owner is an older release, which writes no heartbeats. */
+  readonly hasHeartbeat: boolean;
+}
+
+interface StateOptions extends Tuning {
+  /** Where standbys reach this face. */
+  readonly url: string;
+  /** Called when the record no longer names this face. */
+  readonly onLost: (error: BackendError) => void;
 }
 
 export class StateRecord {
+  /** The id of this face. */
+  readonly id: string = randomUUID();
+  /** Whether another process can open the record, and take it over. */
+  readonly isShared: boolean;
   readonly #store: StoreBackend;
-  readonly #block: number;
-  readonly #onLost: (error: BackendError) => void;
-  readonly #owner = randomUUID();
+  readonly #options: StateOptions;
   #ceiling = 0;
+  #beats = 0;
   /** The store's revision of the record as this face last wrote it. */
   #revision: Revision | undefined;
+  /** When the last successful confirmation began. */
+  #confirmedAt = -Infinity;
+  #lastRewrite: Promise<unknown> = Promise.resolve();
   #raising: Promise<void> | undefined;
 
-  /**
-   * @param block How many revisions one write reserves.
-   * @param onLost Called when the record no longer names this face.
-   */
-  constructor(store: StoreBackend, block: number, onLost: (error: BackendError) => void) {
+  constructor(store: StoreBackend, options: StateOptions) {
     this.#store = store;
-    this.#block = block;
-    this.#onLost = onLost;
+    this.#options = options;
+    this.isShared = isInSharedPart(store, stateRef);
   }
 
   /** The highest revision that may be used. */
@@ -50,31 +68,47 @@ export class StateRecord {
     return this.#ceiling;
   }
 
-  /** Whether another process can open the store, and take it over. */
-  get isShared(): boolean {
-    return this.#store.capabilities.sharing === "shared";
+  /** For how many milliseconds another face may have been active without this one knowing. */
+  get unconfirmedMs(): number {
+    return this.isShared ? this.#options.clock.now() - this.#confirmedAt : 0;
+  }
+
+  /** Whether a write must wait for {@link refresh}. */
+  get isStale(): boolean {
+    return this.unconfirmedMs > freshMs;
+  }
+
+  /** Resolves to undefined if the record is damaged. */
+  async read(): Promise<State | undefined> {
+    try {
+      return stateOf(await findResource(this.#store, stateRef));
+    } catch (error) {
+      if (BackendError.is(error, "corrupt")) return undefined;
+      throw error;
+    }
   }
 
   /**
-   * Names this face as the owner. Returns a revision that is at least `floor`, and that no earlier
-   * face has used.
+   * Names this face as the owner. Returns a revision that no earlier face has used.
+   *
+   * @param seen The result of {@link read}. A damaged record is overwritten, because no command can
+   *   name it to repair it.
+   * @throws BackendError `conflict` if the record has changed since.
    */
-  async takeOver(floor: number): Promise<number> {
+  async claim(seen: State | undefined): Promise<number> {
+    // The clock, in microseconds, covers a record that was lost or restored from a snapshot.
+    const floor = Math.floor(this.#options.now()) * 1_000;
+    // A client that saw the ceiling resumes after it, and must be told that this is compacted.
+    const start = Math.max((seen?.ceiling ?? 0) + 2, floor);
+    await this.#write(start + this.#options.revisionBlock, this.id, seen?.revision);
+    return start;
+  }
+
+  /** Like {@link claim}, whether or not another face is active. */
+  async takeOver(): Promise<number> {
     for (let attempt = 1; ; attempt++) {
-      let found: Resource | undefined;
       try {
-        found = await findResource(this.#store, ref);
-      } catch (error) {
-        if (!BackendError.is(error, "corrupt")) throw error;
-        // No command can name this record, so no other program could repair it.
-        await this.#write(floor + this.#block, undefined);
-        return floor;
-      }
-      // A client that saw the ceiling resumes after it, and must be told that this is compacted.
-      const start = Math.max(stateOf(found).ceiling + 2, floor);
-      try {
-        await this.#write(start + this.#block, found?.revision ?? "absent");
-        return start;
+        return await this.claim(await this.read());
       } catch (error) {
         if (!BackendError.is(error, "conflict") || attempt === maxTakeOverAttempts) throw error;
       }
@@ -83,9 +117,21 @@ export class StateRecord {
 
   /** Reserves a block beyond the ceiling and beyond `used`. Concurrent callers share one write. */
   raise(used: number): Promise<void> {
-    return (this.#raising ??= this.#raise(used).finally(() => {
+    const raised = (ceiling: number): number =>
+      Math.max(ceiling, used) + this.#options.revisionBlock;
+    return (this.#raising ??= this.#rewrite(this.id, raised).finally(() => {
       this.#raising = undefined;
     }));
+  }
+
+  /** Shows standbys that this face is alive. */
+  beat(): Promise<void> {
+    return this.#rewrite(this.id, (ceiling) => ceiling);
+  }
+
+  /** Lets a standby take over at once. */
+  release(): Promise<void> {
+    return this.#rewrite(undefined, (ceiling) => ceiling);
   }
 
   /**
@@ -94,50 +140,85 @@ export class StateRecord {
    * @throws BackendError `locked` if one has.
    */
   async confirm(): Promise<Resource | undefined> {
-    const found = await findResource(this.#store, ref);
-    if (!this.isShared || found?.revision === this.#revision) return found;
-    if (stateOf(found).owner === this.#owner) return found;
-    const reason = `another etcd face has taken over ${this.#store.name}, or a snapshot was restored to it: run only one face, and start it after a restore`;
+    const startedAt = this.#options.clock.now();
+    const found = await findResource(this.#store, stateRef);
+    const isAsWritten = found !== undefined && found.revision === this.#revision;
+    if (!this.isShared || isAsWritten || stateOf(found).owner === this.id) {
+      this.#confirmedAt = Math.max(this.#confirmedAt, startedAt);
+      return found;
+    }
+    const reason = `another etcd face has taken over ${this.#store.name}, or a snapshot was restored to it: start this face again, as a standby if another one runs`;
     const error = new BackendError("locked", reason, { backend: this.#store.name });
-    this.#onLost(error);
+    this.#confirmedAt = -Infinity;
+    this.#options.onLost(error);
     throw error;
+  }
+
+  /**
+   * Confirms if the last confirmation is stale. It repeats that once, because the process may have
+   * been paused meanwhile. A loop would never end on a slow store.
+   */
+  async refresh(): Promise<void> {
+    if (this.isStale) await this.confirm();
+    if (this.isStale) await this.confirm();
   }
 
   /** Writes the record again if a restore has replaced it. */
   async repair(used: number): Promise<void> {
     const { ceiling, owner } = stateOf(await this.confirm());
-    if (ceiling < this.#ceiling || owner !== this.#owner) await this.raise(used);
+    if (ceiling < this.#ceiling || owner !== this.id) await this.raise(used);
   }
 
-  async #raise(used: number): Promise<void> {
-    const found = await this.confirm();
-    const ceiling = Math.max(this.#ceiling, used, stateOf(found).ceiling) + this.#block;
-    await this.#write(ceiling, found?.revision ?? "absent");
+  /** Rewrites run one at a time, because each would fail the other's condition. */
+  #rewrite(owner: string | undefined, ceilingAfter: (ceiling: number) => number): Promise<void> {
+    const rewrite = this.#lastRewrite.then(async () => {
+      const { ceiling, revision } = stateOf(await this.confirm());
+      await this.#write(ceilingAfter(Math.max(this.#ceiling, ceiling)), owner, revision);
+    });
+    this.#lastRewrite = rewrite.catch(() => {});
+    return rewrite;
   }
 
-  async #write(ceiling: number, ifRevision: Revision | "absent" | undefined): Promise<void> {
+  async #write(
+    ceiling: number,
+    owner: string | undefined,
+    ifRevision: Revision | "absent" | undefined,
+  ): Promise<void> {
     const record = {
       apiVersion: "engenho.dev/v1",
       kind: "EtcdState",
-      metadata: { name: ref.name },
+      metadata: { name: stateRef.name },
       ceiling,
-      owner: this.#owner,
+      owner,
+      url: this.#options.url,
+      beat: ++this.#beats,
     };
     const body = Buffer.from(JSON.stringify(record));
     const options = ifRevision !== undefined && hasPreconditions(this.#store) ? { ifRevision } : {};
-    this.#revision = (await this.#store.apply("json", body, options)).revision;
+    const { revision } = await this.#store.apply("json", body, options);
+    this.#revision = owner === undefined ? undefined : revision;
     this.#ceiling = ceiling;
   }
 }
 
-/** A record that cannot be read counts as none. The clock still keeps revisions from going back. */
 function stateOf(found: Resource | undefined): State {
-  const none = { ceiling: 0, owner: undefined };
-  if (found === undefined) return none;
+  const { ceiling, owner, url, beat } = fieldsOf(found);
+  return {
+    revision: found?.revision ?? "absent",
+    ceiling: typeof ceiling === "number" && Number.isSafeInteger(ceiling) ? ceiling : 0,
+    owner: typeof owner === "string" ? owner : undefined,
+    url: typeof url === "string" && URL.canParse(url) ? url : undefined,
+    hasHeartbeat: beat !== undefined,
+  };
+}
+
+/** A record that cannot be read counts as none. The clock still keeps revisions from going back. */
+function fieldsOf(found: Resource | undefined): Readonly<Record<string, unknown>> {
+  if (found === undefined) return {};
   try {
-    const state = JSON.parse(new TextDecoder().decode(decodeEnvelope(found.body).payload)) as State;
-    return Number.isSafeInteger(state.ceiling) ? state : none;
+    const text = new TextDecoder().decode(decodeEnvelope(found.body).payload);
+    return (JSON.parse(text) as Record<string, unknown> | null) ?? {};
   } catch {
-    return none;
+    return {};
   }
 }

@@ -62,7 +62,7 @@ export function capabilitiesOf(
     ...(commandNamespace !== undefined && { defaultNamespace: commandNamespace }),
   };
   if (capabilities.formats.length === 0) throw new TypeError("the parts have no format in common");
-  return Object.freeze(linkToParts(capabilities, (ref) => routing.partOf(ref)));
+  return Object.freeze(linkToParts(capabilities, (ref) => routing.partOf(ref), routing.parts));
 }
 
 /** Parts are restored one after another, so only a mix of a single part can be atomic. */

@@ -10,13 +10,25 @@ type PartOf = (ref: ResourceRef) => Store;
 
 /** Registered, so that it also works between two copies of the SDK. */
 const partOfKey = Symbol.for("engenho.mix.partOf");
+const partsKey = Symbol.for("engenho.mix.parts");
 
 /**
  * Lets {@link capabilitiesFor} find a resource's part. The link is on the capabilities because
  * wrappers pass those on, and is not enumerable so that they remain plain data.
  */
-export function linkToParts(capabilities: Capabilities, partOf: PartOf): Capabilities {
-  return Object.defineProperty({ ...capabilities }, partOfKey, { value: partOf });
+export function linkToParts(
+  capabilities: Capabilities,
+  partOf: PartOf,
+  parts: readonly Store[],
+): Capabilities {
+  const links = { [partOfKey]: { value: partOf }, [partsKey]: { value: parts } };
+  return Object.defineProperties({ ...capabilities }, links);
+}
+
+/** Whether other processes can open the store, or any part of it. */
+export function hasSharedPart({ capabilities }: Store): boolean {
+  const parts: readonly Store[] = Reflect.get(capabilities, partsKey) ?? [];
+  return capabilities.sharing === "shared" || parts.some(hasSharedPart);
 }
 
 /** The capabilities of the part that stores a resource, or the store's own if it is not a mix. */

@@ -1,0 +1,75 @@
+/** Serves a store that this face has taken over. */
+
+import { Service } from "../protocol/service.ts";
+import { GrpcCalls } from "../server/grpc-calls.ts";
+import { repeat } from "../server/repeat.ts";
+import { callObserver } from "../server/reporting.ts";
+import { expireKeys } from "../storage/expire-keys.ts";
+import { openEngine } from "../storage/open-engine.ts";
+import { OutsideWrites } from "../storage/outside-writes.ts";
+import { detectionMs, type FaceContext } from "./face-context.ts";
+
+/** How often keys are expired and outside writes are published. */
+const upkeepMs = 250;
+/**
+ * How often watchers get progress, which kube-apiserver turns into bookmarks. It is kubeadm's
+ * value.
+ */
+const progressMs = 5_000;
+/** How often new kinds and failed watches are looked for. */
+const rewatchMs = 2_000;
+const heartbeatMs = 1_000;
+
+/**
+ * Resolves once the store is loaded and calls are answered.
+ *
+ * @param start The revision that the takeover returned.
+ */
+export async function becomeActive(face: FaceContext, start: number): Promise<void> {
+  const { store, state, listener, monitor, clock, closing, onClose } = face;
+  const every = (ms: number, task: () => Promise<void> | void): void =>
+    onClose(repeat(clock, ms, task, () => monitor.suspectOutage()));
+  if (state.isShared) {
+    onClose(() => release(face));
+    // Before the load, so that a long one does not look like a crash.
+    every(heartbeatMs, () => state.beat());
+  }
+
+  const engine = await openEngine(store, state, start, face);
+  const service = new Service(engine, face.url, face.maxHistoryBytes);
+  const outside = new OutsideWrites(store, engine);
+  onClose(() => outside.close());
+  await outside.watch();
+  await engine.confirmOwner();
+  if (closing.aborted) return;
+  closing.addEventListener("abort", () => engine.stop());
+  every(upkeepMs, () => expireKeys(engine));
+  every(upkeepMs, () => outside.catchUp());
+  every(rewatchMs, () => outside.watch());
+  every(progressMs, () => service.notifyProgress());
+
+  const transitLimit = (): number => face.maxTransitBytes + 2 * engine.keyspace.bytes;
+  const calls = new GrpcCalls(service, transitLimit, callObserver(monitor));
+  listener.route(calls);
+  if (state.isShared) every(upkeepMs, () => serveWhileConfirmed(face, calls));
+}
+
+/** A watch never asks the store, so it would stay open and silent after another face took over. */
+function serveWhileConfirmed({ state, listener, monitor }: FaceContext, calls: GrpcCalls): void {
+  const isConfirmed = state.unconfirmedMs <= detectionMs;
+  if (isConfirmed === listener.isServing) return;
+  listener.route(isConfirmed ? calls : undefined);
+  monitor.log(
+    isConfirmed
+      ? "this face is still the active one, and answers again"
+      : "warning: another face may have taken over: clients are disconnected until the store answers",
+  );
+}
+
+/** This only saves a standby some waiting, so it neither fails nor takes longer than that. */
+async function release({ state, clock }: FaceContext): Promise<void> {
+  const timeout = Promise.withResolvers<void>();
+  const timer = clock.setTimeout(timeout.resolve, detectionMs);
+  await Promise.race([state.release().catch(() => {}), timeout.promise]);
+  clock.clearTimeout(timer);
+}

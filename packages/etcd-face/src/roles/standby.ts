@@ -1,0 +1,113 @@
+/** Forwards connections to the active face, until that one stops. */
+
+import { BackendError, type Clock } from "@engenho/sdk";
+import { Forwarder } from "../server/forwarder.ts";
+import type { State } from "../storage/state-record.ts";
+import { detectionMs, type FaceContext } from "./face-context.ts";
+
+const readEveryMs = 500;
+
+/** Reads are counted, and no clocks compared, so a standby that was paused does not take over. */
+const maxQuietReads = detectionMs / readEveryMs;
+
+export class Standby {
+  readonly #face: FaceContext;
+  #last: State | undefined;
+  /** How many reads in a row have found the record unchanged. */
+  #quietReads = 0;
+  #forwarder: Forwarder | undefined;
+
+  constructor(face: FaceContext) {
+    this.#face = face;
+  }
+
+  /** Resolves to the first revision once this face has taken over, or to undefined if it closes. */
+  async takeOver(): Promise<number | undefined> {
+    const { state, listener, monitor, clock, closing, warn } = this.#face;
+    while (!closing.aborted) {
+      try {
+        const seen = await state.read();
+        if (closing.aborted) break;
+        if (seen === undefined || !this.#isTaken(seen)) {
+          const start = await state.claim(seen);
+          listener.route(undefined);
+          return start;
+        }
+        this.#follow(seen);
+      } catch (error) {
+        if (!BackendError.is(error) || error.code === "closed") throw error;
+        // An outage of the store also stops the heartbeats of a healthy face.
+        this.#quietReads = 0;
+        if (error.code !== "conflict") {
+          warn(`this standby cannot take over at present: ${error.reason}`);
+          monitor.suspectOutage();
+        }
+      }
+      await pause(clock, readEveryMs, closing);
+    }
+    return undefined;
+  }
+
+  /** Counts a read. The owner is this face itself if the reply to its claim was lost. */
+  #isTaken({ owner, revision, hasHeartbeat }: State): boolean {
+    this.#quietReads = revision === this.#last?.revision ? this.#quietReads + 1 : 0;
+    if (owner === undefined || owner === this.#face.state.id) return false;
+    return !hasHeartbeat || this.#quietReads < maxQuietReads;
+  }
+
+  #follow(seen: State): void {
+    const { listener, monitor, warn } = this.#face;
+    const last = this.#last;
+    this.#last = seen;
+    const { url } = seen;
+    if (seen.owner !== last?.owner) {
+      const canForward = url !== undefined && this.#problemOf(url) === undefined;
+      this.#forwarder = canForward ? new Forwarder(url) : undefined;
+      listener.route(this.#forwarder);
+      monitor.log(`standing by for ${url === undefined ? "another face" : `the face at ${url}`}`);
+    } else if (url !== undefined && seen.revision !== last?.revision) void this.#checkRoute(url);
+    if (!seen.hasHeartbeat) {
+      warn(
+        "an older release has served this store, and does not show whether it still runs: stop it, and start one face once without standby",
+      );
+    }
+  }
+
+  /** Runs only after a heartbeat, because a face that has died is expected to be out of reach. */
+  async #checkRoute(url: string): Promise<void> {
+    const { listener, warn } = this.#face;
+    const forwarder = this.#forwarder;
+    if (forwarder?.isReachable === true) return;
+    const isReached = await forwarder?.probe();
+    if (forwarder !== this.#forwarder) return;
+    if (isReached === true) listener.dropHeld();
+    else {
+      const problem =
+        this.#problemOf(url) ?? "cannot be reached: check the network and its advertised URL";
+      warn(`this standby's clients get no answer, because the active face at ${url} ${problem}`);
+    }
+  }
+
+  #problemOf(url: string): string | undefined {
+    const own = this.#face.url;
+    if (url === own) return "has this face's URL: advertise a different one for each face";
+    // Forwarding to a face without TLS would admit clients that have no certificate.
+    if (url.startsWith("https:") !== own.startsWith("https:"))
+      return "has another scheme: use TLS for every face or for none";
+    return undefined;
+  }
+}
+
+/** Ends early if the signal is aborted. */
+function pause(clock: Clock, ms: number, signal: AbortSignal): Promise<void> {
+  return new Promise((resolve) => {
+    const end = (): void => {
+      clock.clearTimeout(timer);
+      signal.removeEventListener("abort", end);
+      resolve();
+    };
+    const timer = clock.setTimeout(end, ms);
+    signal.addEventListener("abort", end);
+    if (signal.aborted) end();
+  });
+}

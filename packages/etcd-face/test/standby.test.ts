@@ -1,0 +1,215 @@
+/**
+ * The rules of a standby. A face whose clock stands still writes no heartbeats, as if it had died.
+ */
+
+import { get } from "node:https";
+import { BackendError, type StoreBackend } from "@engenho/sdk";
+import {
+  etcd,
+  type EtcdCluster,
+  freePorts,
+  ManualClock,
+  serverForTests,
+  startEtcd,
+} from "@engenho/testbed";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { createEtcdFace, type EtcdFaceOptions } from "../src/index.ts";
+import { newIdentity } from "./certificates.ts";
+import { newStore } from "./shared-stores.ts";
+import {
+  advanceUntil,
+  connectTo,
+  json,
+  memory,
+  overriding,
+  serve,
+  type Served,
+} from "./support.ts";
+
+const server = await serverForTests(etcd);
+
+interface Stepped extends Served {
+  readonly clock: ManualClock;
+  /** How often the face has begun to read the state record. */
+  reads(): number;
+  hasLogged(text: string): boolean;
+}
+
+async function stepped(store: StoreBackend, options: EtcdFaceOptions = {}): Promise<Stepped> {
+  const clock = new ManualClock();
+  let reads = 0;
+  const counting = overriding(store, {
+    get(ref, format, more) {
+      if (ref.name === "state") reads++;
+      return store.get(ref, format, more);
+    },
+  });
+  const served = await serve(counting, options, { clock });
+  const hasLogged = (text: string): boolean => served.lines.some((line) => line.includes(text));
+  return { ...served, clock, reads: () => reads, hasLogged };
+}
+
+async function standBy(store: StoreBackend, options: EtcdFaceOptions = {}): Promise<Stepped> {
+  const standby = await stepped(store, { ...options, standby: true });
+  await expect.poll(() => standby.hasLogged("standing by")).toBe(true);
+  return standby;
+}
+
+function afterReads(face: Stepped, count: number): Promise<void> {
+  const wanted = face.reads() + count;
+  return advanceUntil(face.clock, () => face.reads() >= wanted);
+}
+
+/** Stores a record as another face would. */
+async function writeRecord(store: StoreBackend, fields: object): Promise<void> {
+  const record = { apiVersion: "engenho.dev/v1", kind: "EtcdState", metadata: { name: "state" } };
+  await store.apply("json", json({ ...record, ceiling: 1, owner: "other", ...fields }));
+}
+
+test("a standby is refused on a store that is not shared", async () => {
+  const started = createEtcdFace(await memory(), { standby: true });
+  await expect(started).rejects.toMatchObject({ code: "unsupported" });
+});
+
+test.for(["127.0.0.1:1", "https://127.0.0.1:1", "http://0.0.0.0:1", "http://127.0.0.1:1/a"])(
+  "%s cannot be advertised without TLS",
+  async (advertiseUrl) => {
+    await expect(createEtcdFace(await memory(), { advertiseUrl })).rejects.toThrow(TypeError);
+  },
+);
+
+describe.skipIf(server === undefined)("a standby", () => {
+  let cluster: EtcdCluster;
+
+  beforeAll(async () => {
+    if (server !== undefined) cluster = await startEtcd({ server });
+  });
+  afterAll(() => cluster.close());
+
+  test("forwards calls and pages, and takes over at its next read when the active face closes", async () => {
+    const open = newStore(cluster);
+    const active = await stepped(await open(), { standby: true });
+    expect(await active.face.whenActive).toBe(true);
+    const { face, clock } = await standBy(await open());
+    const revision = await connectTo(face.url).put("a", "1");
+    expect(await active.client.text("a")).toBe("1");
+    expect(await (await fetch(`${face.url}/metrics`)).text()).toContain(
+      `engenho_etcd_face_active{url="${active.face.url}"} 1`,
+    );
+
+    await active.face.close();
+    const held = connectTo(face.url).get("a");
+    expect((await fetch(`${face.url}/readyz`)).status).toBe(503);
+    await clock.move(500);
+    expect(await face.whenActive).toBe(true);
+    expect(await held).toMatchObject({ modRevision: revision });
+  });
+
+  test("waits while there are heartbeats, even during a long load, and closes without a trace", async () => {
+    const open = newStore(cluster);
+    const store = await open();
+    const loaded = Promise.withResolvers<readonly string[]>();
+    let writes = 0;
+    const slow = overriding(store, {
+      kinds: () => loaded.promise,
+      apply: (format, body, options) => store.apply(format, body, options).finally(() => writes++),
+    });
+    const active = await stepped(slow, { standby: true });
+    await expect.poll(() => writes).toBe(1);
+    const standby = await standBy(await open());
+    for (let round = 0; round < 4; round++) {
+      const before = writes;
+      await advanceUntil(active.clock, () => writes > before);
+      await afterReads(standby, 4);
+    }
+    await standby.face.close();
+    loaded.resolve([]);
+    expect(await standby.face.whenActive).toBe(false);
+    expect(await active.client.put("a", "1")).toBeGreaterThan(0);
+  });
+
+  test("wins against another after the heartbeats stop, and that one forwards to it", async () => {
+    const open = newStore(cluster);
+    const dead = await stepped(await open());
+    const both = [await standBy(await open()), await standBy(await open())];
+    await Promise.all(both.map((one) => afterReads(one, 7)));
+    await dead.client.put("a", "1");
+    await Promise.all(both.map((one) => afterReads(one, 1)));
+    const winner = await Promise.race(both.map((one) => one.face.whenActive.then(() => one)));
+    for (const loser of both.filter((one) => one !== winner)) {
+      await advanceUntil(loser.clock, () => loser.hasLogged(winner.face.url));
+      expect(await connectTo(loser.face.url).text("a")).toBe("1");
+    }
+    await expect(dead.client.get("a")).rejects.toBeInstanceOf(Error);
+  });
+
+  test("counts again after a failed read", async () => {
+    const open = newStore(cluster);
+    const active = await stepped(await open());
+    const store = await open();
+    let reads = 0;
+    const failing = overriding(store, {
+      async get(ref, format) {
+        if (ref.name === "state" && ++reads % 6 === 0)
+          throw new BackendError("unavailable", "down");
+        return store.get(ref, format);
+      },
+    });
+    await afterReads(await standBy(failing), 20);
+    expect(await active.client.put("a", "1")).toBeGreaterThan(0);
+  });
+
+  test("waits for an older release, and says why", async () => {
+    const store = await newStore(cluster)();
+    await writeRecord(store, {});
+    const before = await store.snapshot();
+    const standby = await standBy(store);
+    await afterReads(standby, 12);
+    expect(standby.hasLogged("an older release")).toBe(true);
+    expect(await store.snapshot()).toEqual(before);
+  });
+
+  test.for([
+    ["has this face's URL", 0],
+    ["cannot be reached", 1],
+  ] as const)("warns if a live face %s", async ([warning, index]) => {
+    const ports = await freePorts(2);
+    const store = await newStore(cluster)();
+    const url = `http://127.0.0.1:${ports[index]}`;
+    await writeRecord(store, { url, beat: 1 });
+    const standby = await standBy(store, { port: ports[0] ?? 0 });
+    await afterReads(standby, 2);
+    expect(standby.hasLogged("warning")).toBe(false);
+    await writeRecord(store, { url, beat: 2 });
+    await afterReads(standby, 1);
+    await expect.poll(() => standby.hasLogged(warning)).toBe(true);
+  });
+
+  test("does not forward in a circle to another name of itself", async () => {
+    const [port = 0] = await freePorts(1);
+    const store = await newStore(cluster)();
+    await writeRecord(store, { url: `http://127.0.0.1:${port}`, beat: 1 });
+    await standBy(store, { port, advertiseUrl: `http://localhost:${port}` });
+    expect((await fetch(`http://127.0.0.1:${port}/readyz`)).status).toBe(503);
+  });
+
+  test("with TLS forwards only to a face that also checks certificates", async () => {
+    const identity = await newIdentity();
+    const tls = { ...identity, clientCa: identity.ca };
+    const open = newStore(cluster);
+    await stepped(await open());
+    const standby = await standBy(await open(), { tls });
+    const { url } = standby.face;
+    await expect(connectTo(url.replace("https:", "http:")).get("a")).rejects.toBeInstanceOf(Error);
+    // As curl does, this offers both versions of HTTP.
+    const options = { ...identity, agent: false, ALPNProtocols: ["h2", "http/1.1"] };
+    const health = await new Promise((resolve, reject) => {
+      get(`${url}/livez`, options, (page) => resolve(page.resume().statusCode)).on("error", reject);
+    });
+    expect(health).toBe(200);
+
+    const secure = await stepped(await open(), { tls });
+    await advanceUntil(standby.clock, () => standby.hasLogged(secure.face.url));
+    expect(await connectTo(url, identity).put("a", "1")).toBeGreaterThan(0);
+  });
+});
