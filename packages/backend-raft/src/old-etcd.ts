@@ -18,9 +18,12 @@ export function warnOfOldEtcd(version: string): void {
   const fixed = fixedIn[line];
   if (fixed === undefined || Number(patch) >= fixed || warned.has(version)) return;
   warned.add(version);
+  // The releases with the fix list members only to `root`, which breaks `auth` on a node that runs
+  // a member.
+  const recommended = `${line}.${fixed + 1}`;
   emitWarning(
     `etcd ${version} can return stale reads after a leader change, and the oldest releases lose deletions in watches: ` +
-      `update it to ${line}.${fixed} or later`,
+      `update it to ${recommended} or later`,
     { code: "ENGENHO_OLD_ETCD" },
   );
 }

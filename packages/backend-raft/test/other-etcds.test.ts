@@ -39,7 +39,7 @@ test.skipIf(oldest === undefined)(
     await open(await start(oldest));
     const [{ code, message }] = await warning;
     expect(code).toBe("ENGENHO_OLD_ETCD");
-    expect(message).toMatch(/^etcd 3\.5\.13 .* update it to 3\.5\.28 or later$/);
+    expect(message).toMatch(/^etcd 3\.5\.13 .* update it to 3\.5\.29 or later$/);
   },
 );
 
