@@ -26,6 +26,8 @@ const codes: Readonly<Record<string, readonly [code: ErrorCode, description: str
   EREMOTEIO: ["unavailable", "remote input/output error"],
   EUCLEAN: ["unavailable", "the filesystem is corrupt"],
   EBADMSG: ["unavailable", "the filesystem is corrupt: a checksum does not match"],
+  // Not only on NFS: on a new or growing NTFS disk, lowntfs-3g can reuse the inode number of a
+  // directory that is still being removed. Reopening the store recovers from that.
   ESTALE: ["unavailable", "stale file handle"],
   ETIMEDOUT: ["unavailable", "the file server timed out"],
   EHOSTDOWN: ["unavailable", "the file server is down"],
