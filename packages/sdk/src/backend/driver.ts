@@ -153,6 +153,8 @@ export interface LoadedStore {
    * call, and the entries must be at least this recent. Required with `changes`.
    */
   readonly position?: Position;
+  /** For `withPolling`: the `commitId` of the log's record at `position`. Default: none. */
+  readonly commitId?: string | undefined;
   /**
    * Set to true if the stream will not replay changes that the entries already contain, as when one
    * transaction reads both. It saves a call to `sync`, or a second `load` if there is no `sync`.
@@ -190,6 +192,10 @@ export interface Written {
    * then acknowledge the write without waiting for its event.
    */
   readonly previous?: Position | undefined;
+  /** For `withPolling`: the `commitId` of this write's record in the log. Default: none. */
+  readonly commitId?: string | undefined;
+  /** For `withPolling`: the `previousCommitId` of that record. Default: none. */
+  readonly previousCommitId?: string | undefined;
   /**
    * The revision that the system assigned. Omit it if the system stores the one passed to `put`.
    */

@@ -2,6 +2,7 @@
 
 export { type Clock, systemClock } from "./async/clock.ts";
 export { nextTurn } from "./async/next-turn.ts";
+export { type BatchedWrite, batchWrites } from "./batch-writes.ts";
 export {
   checkBytes,
   checkFormat,
@@ -18,11 +19,7 @@ export * from "./driver.ts";
 export * from "./driver-errors.ts";
 export * from "./feed-event.ts";
 export { type LabelSelector, parseLabelSelector } from "./label-selector.ts";
-export {
-  type LogRecord,
-  type PolledLog,
-  type PollingDriver,
-  withPolling,
-} from "./polling/with-polling.ts";
+export type { LogHead, LogRecord, PolledLog } from "./polling/polled-log.ts";
+export { type PollingDriver, withPolling } from "./polling/with-polling.ts";
 export { type PositionSource } from "./positions.ts";
 export * from "./stored-entry.ts";

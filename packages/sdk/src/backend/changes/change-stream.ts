@@ -13,10 +13,12 @@ import { AbortedConnections, ignoredAbort } from "./aborted-connections.ts";
 import { backOffMs, Connection, type Gap } from "./connection.ts";
 import type { WritePosition } from "./event-order.ts";
 import { Head, readHead } from "./head.ts";
+import { Incidents } from "./incidents.ts";
 import { Liveness } from "./liveness.ts";
 import { Outage, StreamTimeout } from "./outage.ts";
 import { PositionWaiters } from "./position-waiters.ts";
 import { Reloader } from "./reloader.ts";
+import { RollbackError } from "./rollback.ts";
 import { StagedLoad } from "./staged-load.ts";
 import type { ChangeStreamParts, FollowedDriver, StreamStatus } from "./stream-parts.ts";
 
@@ -38,6 +40,7 @@ export class ChangeStream {
   readonly #waiters: PositionWaiters;
   readonly #outage: Outage;
   readonly #head: Head;
+  readonly #incidents = new Incidents();
   readonly #ending = new AbortController();
   #connection: Connection;
   #isLoading = false;
@@ -111,6 +114,7 @@ export class ChangeStream {
       position: String(this.#waiters.reached),
       ...(this.#aborted.wasIgnored && { ignoredAbort: true }),
       ...(this.#liveness.stalls > 0 && { stalls: this.#liveness.stalls }),
+      ...this.#incidents.status,
     };
   }
 
@@ -119,9 +123,25 @@ export class ChangeStream {
     this.#liveness.watchOpened();
   }
 
-  /** Returns a position that includes every write acknowledged before this call. */
-  head(): Promise<Position> {
-    return this.#head.checked();
+  /**
+   * Returns a position that includes every write acknowledged before this call. If the driver
+   * reports a rollback instead, it waits for the reload and asks again.
+   */
+  async head(): Promise<Position> {
+    const { rollbacks } = this.#incidents.status;
+    try {
+      return await this.#head.checked();
+    } catch (error) {
+      if (!(error instanceof RollbackError)) throw error;
+      if (rollbacks === this.#incidents.status.rollbacks) {
+        this.#waiters.isSuspended = true;
+        this.#inferGap({ type: "gap", reason: error.reason, isOtherHistory: true });
+      }
+      await this.waitFor(this.#waiters.reached).catch((cause: unknown) => {
+        if (!(cause instanceof RollbackError)) throw cause;
+      });
+      return await this.#head.checked();
+    }
   }
 
   /**
@@ -129,10 +149,10 @@ export class ChangeStream {
    * outage, and with the signal's reason if it is aborted.
    */
   async waitFor(position: Position, signal?: AbortSignal): Promise<void> {
-    if (position <= this.#waiters.reached) return;
+    if (this.#waiters.hasReached(position)) return;
     this.#ending.signal.throwIfAborted();
     if (this.#outage.error !== undefined) throw this.#outage.error;
-    this.#liveness.expect(position);
+    if (!this.#waiters.isSuspended) this.#liveness.expect(position);
     const reached = this.#waiters.wait(position, signal);
     if (this.#waiters.size > 0) this.#liveness.stall.begin();
     try {
@@ -151,9 +171,10 @@ export class ChangeStream {
     applyToCache: () => void,
   ): Promise<void> {
     // During a reload, positions may belong to a different history than the cache does.
-    const isReloading = this.#isLoading || this.#staged !== undefined;
+    const isReloading = this.#isLoading || this.#staged !== undefined || this.#waiters.isSuspended;
     const isNext = previous === this.#waiters.reached && !isReloading;
-    if (!isNext || this.#ending.signal.aborted) return this.waitFor(position);
+    if (!isNext || this.#ending.signal.aborted)
+      return this.#incidents.awaiting(position, this.waitFor(position));
     this.#state.moveTo(position);
     applyToCache();
     this.#waiters.reach(position);
@@ -243,19 +264,21 @@ export class ChangeStream {
     }
     const gap = await connection.follow(
       (event) => this.#receive(event),
-      (reason) => this.#gapFound(reason),
+      (found) => this.#gapFound(found),
     );
     if (gap === undefined) this.#outage.ended();
     else await this.#reload(gap, connection);
   }
 
-  #gapFound(reason: string): void {
+  #gapFound({ reason, isOtherHistory }: Gap): void {
+    if (isOtherHistory === true) this.#waiters.isSuspended = true;
     this.#liveness.disconnected();
     this.#outage.reloading(reason);
   }
 
   #receive({ position, changes }: FeedEvent & { type: "changes" }): void {
     if (position <= this.#received) return;
+    this.#incidents.stepped(this.#received, position);
     this.#apply(position, changes);
     this.#liveness.delivered();
   }
@@ -282,15 +305,16 @@ export class ChangeStream {
       await this.#fenceRequest;
       const load = new StagedLoad(await this.#reloader.load(connection), gap.reason);
       this.#liveness.reloaded();
-      load.isOtherHistory =
-        gap.isOtherHistory === true ||
-        abandoned?.isOtherHistory === true ||
-        load.position < this.#received;
+      if (load.position < this.#received) this.#waiters.isSuspended = true;
       // Without `sync`, the fence comes from a second load. Some drivers restart their stream with
       // a gap on every load, so after one such attempt the load is published as it is.
       if (abandoned !== undefined && this.#driver.sync === undefined) load.setFence(load.position);
       this.#staged = load;
       this.#publishIfReady();
+    } catch (error) {
+      // A new connection might not report the rollback again.
+      if (this.#waiters.isSuspended) this.#inferredGap = gap;
+      throw error;
     } finally {
       this.#isLoading = false;
     }
@@ -326,6 +350,8 @@ export class ChangeStream {
     this.#staged = undefined;
     this.#state.replace(load.content);
     this.#head.reset();
+    const isOtherHistory = this.#waiters.isSuspended;
+    this.#waiters.isSuspended = false;
     if (this.#opening !== undefined) {
       this.#opening.resolve();
       this.#opening = undefined;
@@ -336,10 +362,13 @@ export class ChangeStream {
     }
     // Reset watches even if the state looks the same: resources may have come and gone in the gap.
     const reason = load.gapReason ?? "the store was reloaded";
+    this.#incidents.reloaded(reason);
     this.#state.broadcaster.reset(reason);
-    if (load.isOtherHistory) {
-      const lost = `${reason}: the system was rolled back and is now at position ${load.position}`;
-      this.#waiters.reject(new BackendError("unavailable", lost, { outcome: "unknown" }));
+    if (isOtherHistory) {
+      const lost = `${reason}: acknowledged writes may be lost, and the store was reloaded at position ${load.position}`;
+      this.#incidents.rolledBack(lost);
+      this.#lifecycle.lastError = lost;
+      this.#waiters.reject(new RollbackError(lost));
     }
     this.#advance(load.position);
   }
@@ -366,7 +395,7 @@ export class ChangeStream {
   #inferGap(gap: Gap): void {
     if (this.#isLoading || (gap.isOtherHistory === true && this.#staged !== undefined)) return;
     this.#inferredGap = gap;
-    this.#gapFound(gap.reason);
+    this.#gapFound(gap);
     this.#connection.abort(new StreamTimeout(`changes were lost: ${gap.reason}`));
   }
 

@@ -59,7 +59,7 @@ export class Connection {
   /** Consumes the stream until it ends. Resolves to the gap event if that is how it ended. */
   follow(
     onChanges: (event: FeedEvent & { type: "changes" }) => void,
-    onGap: (reason: string) => void,
+    onGap: (gap: Gap) => void,
   ): Promise<Gap | undefined> {
     return this.step(this.#follow(onChanges, onGap));
   }
@@ -72,7 +72,7 @@ export class Connection {
 
   async #follow(
     onChanges: (event: FeedEvent & { type: "changes" }) => void,
-    onGap: (reason: string) => void,
+    onGap: (gap: Gap) => void,
   ): Promise<Gap | undefined> {
     const order = new EventOrder();
     let gap: Gap | undefined;
@@ -82,7 +82,7 @@ export class Connection {
       order.check(event);
       if (event.type === "gap") {
         gap = event;
-        onGap(gap.reason);
+        onGap(gap);
         break;
       }
       onChanges(event);

@@ -12,6 +12,8 @@ interface Waiter {
 export class PositionWaiters {
   readonly #waiters = new Set<Waiter>();
   #reached: Position;
+  /** Set while readers see a history that the system has lost. No position counts as reached. */
+  isSuspended = false;
 
   constructor(reached: Position) {
     this.#reached = reached;
@@ -25,9 +27,13 @@ export class PositionWaiters {
     return this.#waiters.size;
   }
 
+  hasReached(position: Position): boolean {
+    return position <= this.#reached && !this.isSuspended;
+  }
+
   /** Resolves when this position is reached. Rejects with the signal's reason if it is aborted. */
   wait(position: Position, signal: AbortSignal | undefined): Promise<void> {
-    if (position <= this.#reached) return Promise.resolve();
+    if (this.hasReached(position)) return Promise.resolve();
     return new Promise((resolve, reject) => {
       const forget = (): void => {
         this.#waiters.delete(waiter);
@@ -57,7 +63,7 @@ export class PositionWaiters {
    */
   reach(position: Position): void {
     this.#reached = position;
-    for (const waiter of [...this.#waiters]) if (waiter.position <= position) waiter.resolve();
+    for (const waiter of [...this.#waiters]) if (this.hasReached(waiter.position)) waiter.resolve();
   }
 
   /** Rejects all current waiters. */

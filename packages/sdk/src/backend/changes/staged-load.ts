@@ -19,8 +19,6 @@ import { checkPosition } from "./event-order.ts";
 export class StagedLoad {
   /** Why the store was reloaded. Undefined for the first load. */
   readonly gapReason: string | undefined;
-  /** Whether the system was rolled back, so that earlier positions no longer mean the same. */
-  isOtherHistory = false;
   readonly #cache: EntryCache;
   readonly #damage = new Damage();
   #position: Position;

@@ -24,8 +24,22 @@ export interface ChangeStreamParts {
   readonly idleSyncMs: number;
 }
 
+/** What has gone wrong with a stream. Each field is omitted if it never happened. */
+export interface StreamIncidents {
+  /** How often the store was reloaded after a gap. */
+  readonly reloads?: number;
+  /** The reason for the last reload. */
+  readonly lastGap?: string;
+  /** How many of the reloads followed a loss of writes. */
+  readonly rollbacks?: number;
+  /** Describes the last such loss. */
+  readonly lastRollback?: string;
+  /** Describes the last time that the stream skipped the position of a write. */
+  readonly unyielded?: string;
+}
+
 /** The `feed` field of a store's diagnostics. */
-export interface StreamStatus {
+export interface StreamStatus extends StreamIncidents {
   /** Whether the stream is connected. */
   readonly following: boolean;
   /** The position that readers see. */

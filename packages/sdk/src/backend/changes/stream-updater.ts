@@ -3,13 +3,15 @@
 import type { ResourceRef, Revision } from "../../contract/index.ts";
 import type { Driver, Written } from "../driver.ts";
 import { StoreFailedError } from "../driver-errors.ts";
+import { equalBytes } from "../cache/bytes.ts";
 import { type Entry, entryOf } from "../cache/entry.ts";
 import type { ChangeStream } from "./change-stream.ts";
 import type { Position } from "../feed-event.ts";
-import { checkWritePosition } from "./event-order.ts";
+import { checkWritePosition, type WritePosition } from "./event-order.ts";
 import type { CacheUpdater } from "./cache-updater.ts";
 import type { Lifecycle } from "../lifecycle.ts";
 import { ResourcePositions } from "./resource-positions.ts";
+import { isDuringRollback, RollbackError } from "./rollback.ts";
 import type { StoreState } from "../store-state.ts";
 import { withoutEffect } from "../without-effect.ts";
 
@@ -39,27 +41,42 @@ export class StreamUpdater implements CacheUpdater {
 
   async put(entry: Entry, written: Written | void): Promise<Revision> {
     const { revision = entry.revision } = written ?? {};
-    await this.#feed.waitForWrite(checkWritePosition(written, "put"), () =>
-      this.#state.written(entryOf(entry, revision)),
-    );
+    try {
+      await this.#feed.waitForWrite(positionOf(written, "put"), () =>
+        this.#state.written(entryOf(entry, revision)),
+      );
+    } catch (error) {
+      const stored = await this.#afterRollback(error, entry.ref);
+      if (stored?.revision !== revision || !equalBytes(stored.envelope, entry.envelope))
+        throw error;
+    }
     return revision;
   }
 
   async removed(ref: ResourceRef, written: Written | void): Promise<void> {
-    await this.#feed.waitForWrite(checkWritePosition(written, "remove"), () =>
-      this.#state.removed(ref),
-    );
+    try {
+      await this.#feed.waitForWrite(positionOf(written, "remove"), () => this.#state.removed(ref));
+    } catch (error) {
+      if ((await this.#afterRollback(error, ref)) !== undefined) throw error;
+    }
   }
 
   async replaced(_: readonly Entry[], written: Written | void): Promise<void> {
-    await this.#feed.waitFor(checkWritePosition(written, "replaceAll").position);
+    await this.#feed.waitFor(positionOf(written, "replaceAll").position);
   }
 
   /** Nothing to do: if the restore happened, the stream will report it. */
   async replaceFailed(): Promise<void> {}
 
   async catchUp(signal?: AbortSignal): Promise<void> {
-    if (this.canCatchUp) await this.#reach(this.#feed.head(), signal);
+    if (!this.canCatchUp) return;
+    try {
+      await this.#reach(this.#feed.head(), signal);
+    } catch (error) {
+      if (!(error instanceof Error && error.cause instanceof RollbackError)) throw error;
+      // The store has been reloaded, so a new position can be compared with it.
+      await this.#reach(this.#feed.head(), signal);
+    }
   }
 
   async catchUpResource(ref: ResourceRef, signal?: AbortSignal): Promise<boolean> {
@@ -80,6 +97,20 @@ export class StreamUpdater implements CacheUpdater {
     this.#state.markResolved(ref);
   }
 
+  /**
+   * Returns what the new history has for a resource, which shows whether a write belongs to it.
+   * Throws the write's error if that is not a rollback, or if the system cannot be asked.
+   */
+  async #afterRollback(error: unknown, ref: ResourceRef): Promise<Entry | undefined> {
+    if (!(error instanceof RollbackError)) throw error;
+    try {
+      await this.catchUp();
+    } catch {
+      throw error;
+    }
+    return this.#state.cache.get(ref);
+  }
+
   /** Waits until readers see the position. Resolves to false if there is no position. */
   async #reach(pending: Promise<Position | undefined>, signal?: AbortSignal): Promise<boolean> {
     try {
@@ -90,4 +121,11 @@ export class StreamUpdater implements CacheUpdater {
       throw withoutEffect(error instanceof StoreFailedError ? this.#lifecycle.fail(error) : error);
     }
   }
+}
+
+function positionOf(written: Written | void, method: string): WritePosition {
+  if (!isDuringRollback(written)) return checkWritePosition(written, method);
+  throw new RollbackError(
+    "the system was rolled back, perhaps after this write: read the store again",
+  );
 }
