@@ -1,7 +1,7 @@
 /** Installs one pinned package from conda-forge into the cache, with micromamba. */
 
 import { existsSync } from "node:fs";
-import { copyFile, rename, rm } from "node:fs/promises";
+import { copyFile, rename, rm, symlink } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { cacheDirectory, withDirectoryLock } from "./cache-directory.ts";
 import { mustRun } from "./run-program.ts";
@@ -17,7 +17,7 @@ export function cachedCondaProgram(conda: CondaPackage, environment: NodeJS.Proc
 
 /**
  * Returns the path of the program, after installing it if the cache does not have it. Only the
- * executable is kept, so it must not need other files of its package.
+ * executable is kept, unless `keepsAllFiles` is set. The path is then a link into the package.
  *
  * @throws Error If micromamba is missing or fails.
  */
@@ -38,10 +38,12 @@ export async function installConda(
         env: environment,
         timeoutMs: installTimeoutMs,
       });
-      await copyFile(join(prefix, "bin", conda.program ?? conda.package), unfinished);
+      const installed = join(prefix, "bin", conda.program ?? conda.package);
+      if (conda.keepsAllFiles === true) return await symlink(installed, program);
+      await copyFile(installed, unfinished);
       await rename(unfinished, program);
     } finally {
-      await rm(prefix, { recursive: true, force: true });
+      if (conda.keepsAllFiles !== true) await rm(prefix, { recursive: true, force: true });
     }
   });
   return program;

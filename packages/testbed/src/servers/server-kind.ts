@@ -54,4 +54,6 @@ export interface CondaPackage {
   readonly version: string;
   /** The name of its executable. Default: the name of the package. */
   readonly program?: string;
+  /** Whether the program needs the other files of its package. Default: false. */
+  readonly keepsAllFiles?: boolean;
 }

@@ -4,6 +4,7 @@ import { etcd, newestEtcd, oldestEtcd, oldestEtcd36 } from "./etcd.ts";
 import { helm, kubeApiserver, kubeControllerManager, kubectl } from "./kubernetes.ts";
 import { minio } from "./minio.ts";
 import { nomad } from "./nomad.ts";
+import { oldestPostgres, pgbouncer, postgres } from "./postgres.ts";
 import type { ServerKind } from "./server-kind.ts";
 import { valkey } from "./valkey.ts";
 
@@ -25,5 +26,8 @@ export const serverKinds: readonly ServerKind[] =
         nomad,
         valkey,
         minio,
+        postgres,
+        oldestPostgres,
+        pgbouncer,
       ]
-    : [etcd, nomad, valkey, minio];
+    : [etcd, nomad, valkey, minio, postgres];
