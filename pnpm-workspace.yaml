@@ -34,6 +34,7 @@ catalog:
   "@opentelemetry/api": 1.9.1
   "@opentelemetry/sdk-trace-node": 2.12.0
   "@types/node": 24.19.2
+  "@types/pg": 8.23.1
   "@types/ws": 8.18.1
   ajv: 8.17.1
   axe-core: 4.14.1
@@ -56,6 +57,7 @@ catalog:
   oxfmt: 0.79.0
   oxlint: 1.94.0
   oxlint-tsgolint: 7.0.2007
+  pg: ~8.23.1
   playwright-core: 1.65.1
   pnpm: 12.21.0
   publint: 0.3.25

@@ -106,6 +106,7 @@ const projects: readonly TestProjectInlineConfiguration[] = [
     expect: { poll: { timeout: 60_000 } },
   }),
   project("packages/backend-nomad", { setupFiles }),
+  project("packages/backend-postgres", { setupFiles }),
   project("packages/testbed", { hookTimeout: 1_200_000 }),
   project("examples/custom-backend"),
   project("examples/plain-backend"),

@@ -229,6 +229,7 @@ export const layers: readonly Layer[] = [
       "@engenho/backend-fs",
       "@engenho/backend-kube",
       "@engenho/backend-nomad",
+      "@engenho/backend-postgres",
       "@engenho/backend-raft",
       "@engenho/backend-systemd",
       CONFORMANCE,

@@ -10,7 +10,14 @@ import { loadPlugin, type PluginOrigin } from "./load-plugin.ts";
 import { mistakeIn } from "./mistyped-address.ts";
 import { namedBackends } from "./named-backends.ts";
 import { findProgram, programSchemes } from "./program-plugin.ts";
-import { builtInPackages, isSchemeName, packagePrefix, pathScheme, schemeOf } from "./schemes.ts";
+import {
+  builtInPackages,
+  fallbackPackages,
+  isSchemeName,
+  packagePrefix,
+  pathScheme,
+  schemeOf,
+} from "./schemes.ts";
 
 /** Where a {@link PluginRegistry} looks for plugins. */
 export interface PluginRegistryOptions {
@@ -63,8 +70,8 @@ export interface SchemeStatus {
 
 /**
  * Finds plugins, in this order: `--backend`, `ENGENHO_BACKENDS`, the built-in schemes, an installed
- * package `engenho-backend-<scheme>`, and a driver program of that name on PATH. An address never
- * names code, and nothing is ever installed.
+ * package `engenho-backend-<scheme>`, and a driver program of that name on PATH. The built-in
+ * `postgres:` comes last. An address never names code, and nothing is ever installed.
  *
  * @example
  * const registry = new PluginRegistry({ from: import.meta.url });
@@ -159,7 +166,13 @@ export class PluginRegistry {
     const installed = installedSchemes(this.#options.from);
     const programs = programSchemes(this.#environment["PATH"]);
     return [
-      ...new Set([...builtInPackages.keys(), ...this.#named.keys(), ...installed, ...programs]),
+      ...new Set([
+        ...builtInPackages.keys(),
+        ...fallbackPackages.keys(),
+        ...this.#named.keys(),
+        ...installed,
+        ...programs,
+      ]),
     ];
   }
 
@@ -172,7 +185,9 @@ export class PluginRegistry {
     if (!isSchemeName(scheme)) return undefined;
     if (isInstalled(module, this.#options.from)) return { source: "installed", module };
     const program = findProgram(scheme, this.#environment["PATH"]);
-    return program === undefined ? undefined : { source: "PATH", module: program };
+    if (program !== undefined) return { source: "PATH", module: program };
+    const fallback = fallbackPackages.get(scheme);
+    return fallback === undefined ? undefined : { source: "built-in", module: fallback };
   }
 
   #isMissing(origin: PluginOrigin): boolean {

@@ -20,6 +20,15 @@ export const builtInPackages: ReadonlyMap<string, string> = new Map([
   ["systemd", "@engenho/backend-systemd"],
 ]);
 
+/**
+ * Built-in schemes that third parties may have used before this project did. They apply only if no
+ * other plugin has the scheme.
+ */
+export const fallbackPackages: ReadonlyMap<string, string> = new Map([
+  ["postgres", "@engenho/backend-postgres"],
+  ["postgresql", "@engenho/backend-postgres"],
+]);
+
 /** Whether a plugin can have this name. */
 export function isSchemeName(name: string): boolean {
   return schemeName.test(name);

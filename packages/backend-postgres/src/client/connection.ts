@@ -1,0 +1,131 @@
+/** One connection to the primary, which is opened when it is needed and runs one statement at a time. */
+
+import type { Socket } from "node:net";
+import { BackendError } from "@engenho/sdk";
+import type { Client, QueryResultRow } from "pg";
+import { destroy, type Dialer } from "./dialer.ts";
+import { notPrimary, translate } from "./errors.ts";
+
+/** The channel on which writes are announced. */
+export const channel = "engenho";
+
+interface QueryOptions {
+  readonly signal?: AbortSignal | undefined;
+  /** How much longer than usual the server may work in silence, in milliseconds. */
+  readonly extraMs?: number;
+}
+
+/**
+ * Every statement is a transaction of its own and leaves no state in the session. A client that
+ * vanishes therefore holds no lock, and a pooler in transaction mode works.
+ */
+export class Connection {
+  readonly #dialer: Dialer;
+  readonly #timeoutMs: number;
+  readonly #onNotification: ((payload: string) => void) | undefined;
+  readonly #closing = new AbortController();
+  #client: Client | undefined;
+  #isBusy = false;
+  #last: Promise<unknown> = Promise.resolve();
+
+  /** @param onNotification Only a hint: it is not called during an outage or behind a pooler. */
+  constructor(dialer: Dialer, timeoutMs: number, onNotification?: (payload: string) => void) {
+    this.#dialer = dialer;
+    this.#timeoutMs = timeoutMs;
+    this.#onNotification = onNotification;
+  }
+
+  /**
+   * Never sends a statement twice. A pooler can switch servers under an open connection, so reads
+   * select `pg_is_in_recovery() AS standby`, which is checked here.
+   */
+  query<Row extends QueryResultRow>(
+    text: string,
+    values: unknown[] = [],
+    options: QueryOptions = {},
+  ): Promise<Row[]> {
+    const result = this.#last.then(() => this.#run<Row>(text, values, options));
+    this.#last = result.then(ignore, ignore);
+    return result;
+  }
+
+  /** Makes the next statement use a new connection, unless one is running. */
+  dropIfIdle(): void {
+    if (this.#client === undefined || this.#isBusy) return;
+    // Sends the message that keeps the server from logging a lost client.
+    this.#client.end().catch(ignore);
+    destroy(this.#client);
+  }
+
+  async close(): Promise<void> {
+    this.#closing.abort(new BackendError("closed", "the store is closed"));
+    this.dropIfIdle();
+    if (this.#client !== undefined) destroy(this.#client);
+    await this.#last;
+  }
+
+  async #run<Row extends QueryResultRow>(
+    text: string,
+    values: unknown[],
+    options: QueryOptions,
+  ): Promise<Row[]> {
+    let wasSent = false;
+    this.#isBusy = true;
+    try {
+      options.signal?.throwIfAborted();
+      const client = await this.#connected(options.signal);
+      wasSent = true;
+      return await this.#send<Row>(client, text, values, options);
+    } catch (error) {
+      throw translate(error, wasSent);
+    } finally {
+      this.#isBusy = false;
+    }
+  }
+
+  async #connected(signal: AbortSignal | undefined): Promise<Client> {
+    if (this.#client?.connection.stream.writable === true) return this.#client;
+    const ending = AbortSignal.any([this.#closing.signal, signal ?? this.#closing.signal]);
+    const { client, isPooled } = await this.#dialer.dial(ending);
+    if (ending.aborted) destroy(client);
+    ending.throwIfAborted();
+    this.#client = client;
+    client.connection.stream.on("timeout", () =>
+      destroy(client, new Error("PostgreSQL did not answer within the address's timeout")),
+    );
+    if (this.#onNotification !== undefined && !isPooled) {
+      client.on("notification", ({ payload = "" }) => this.#onNotification?.(payload));
+      await this.#send(client, `LISTEN ${channel}`, [], { signal });
+    }
+    return client;
+  }
+
+  async #send<Row extends QueryResultRow>(
+    client: Client,
+    text: string,
+    values: unknown[],
+    { signal, extraMs = 0 }: QueryOptions,
+  ): Promise<Row[]> {
+    const socket = client.connection.stream as Socket;
+    const abort = (): void => destroy(client);
+    signal?.addEventListener("abort", abort);
+    // This limits silence and not the duration, so a large store can load over a slow link.
+    socket.setTimeout(this.#timeoutMs + extraMs);
+    try {
+      const result = await client.query<Row>(text, values);
+      // A script has a result for each of its statements.
+      const rows = Array.isArray(result) ? [] : result.rows;
+      if (rows[0]?.["standby"] === true) throw notPrimary();
+      return rows;
+    } catch (error) {
+      // The next statement looks for the primary again.
+      destroy(client);
+      throw error;
+    } finally {
+      socket.setTimeout(0);
+      signal?.removeEventListener("abort", abort);
+    }
+  }
+}
+
+function ignore(): void {}

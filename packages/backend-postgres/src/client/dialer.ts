@@ -1,0 +1,150 @@
+/** Finds the primary among an address's hosts, and logs in to it. */
+
+import type { Socket } from "node:net";
+import { BackendError, type TcpEndpoint } from "@engenho/sdk";
+import { Client } from "pg";
+import type { Settings } from "./address.ts";
+import { passwordFor, tlsOptionsFor } from "./credentials.ts";
+import { notPrimary, stateOf, translate } from "./errors.ts";
+
+/** Whether each attempt on one host uses TLS. */
+const attempts: Record<Settings["sslmode"], readonly boolean[]> = {
+  disable: [false],
+  allow: [false, true],
+  prefer: [true, false],
+  require: [true],
+  "verify-ca": [true],
+  "verify-full": [true],
+};
+
+/** A connection to the primary. */
+export interface Session {
+  readonly client: Client;
+  /** Whether a pooler is in between, which may give the server's session to other clients. */
+  readonly isPooled: boolean;
+}
+
+/** Ends a connection at once. `Client.end` waits for the server, which may be silent. */
+export function destroy(client: Client, reason?: Error): void {
+  client.connection.stream.destroy(reason);
+}
+
+export class Dialer {
+  readonly #settings: Settings;
+  /** A host that fails moves to the end, so that a dead one does not delay every connection. */
+  #hosts: readonly TcpEndpoint[];
+
+  constructor(settings: Settings) {
+    this.#settings = settings;
+    this.#hosts = settings.hosts;
+  }
+
+  /** @throws BackendError with the outcome `none`, and the reason for each host. */
+  async dial(signal: AbortSignal): Promise<Session> {
+    const reasons: string[] = [];
+    let failure: BackendError | undefined;
+    for (const host of this.#hosts) {
+      try {
+        return await this.#dialHost(host, signal);
+      } catch (error) {
+        failure = translate(error, false);
+        reasons.push(`${host.host}:${host.port}: ${failure.reason}`);
+        this.#hosts = [...this.#hosts.filter((other) => other !== host), host];
+        if (!failure.retryable || signal.aborted) break;
+      }
+    }
+    throw new BackendError(failure?.code ?? "unavailable", reasons.join("; "), {
+      cause: failure,
+      outcome: "none",
+    });
+  }
+
+  async #dialHost(host: TcpEndpoint, signal: AbortSignal): Promise<Session> {
+    const { sslmode, connectTimeoutMs } = this.#settings;
+    let failure: unknown;
+    for (const usesTls of attempts[host.host.startsWith("/") ? "disable" : sslmode]) {
+      signal.throwIfAborted();
+      const { client, checkBinding } = createClient(host, usesTls, this.#settings);
+      const socket = client.connection.stream as Socket;
+      const abort = (): void => destroy(client, new Error("no answer within connect_timeout"));
+      const timer = connectTimeoutMs > 0 ? setTimeout(abort, connectTimeoutMs) : undefined;
+      signal.addEventListener("abort", abort);
+      try {
+        await client.connect();
+        checkBinding();
+        return await examine(client, this.#settings);
+      } catch (error) {
+        destroy(client);
+        // 28000 is a refusal by pg_hba.conf, which says less than the other attempt's error.
+        const state = stateOf(error);
+        if (stateOf(failure) === undefined || (state ?? "28000") !== "28000") failure = error;
+        if (BackendError.is(error)) throw error;
+        if (!socket.bytesRead) break;
+      } finally {
+        clearTimeout(timer);
+        signal.removeEventListener("abort", abort);
+      }
+    }
+    throw failure;
+  }
+}
+
+/** pg only prefers channel binding. `checkBinding` throws if a login that requires it had none. */
+function createClient(
+  host: TcpEndpoint,
+  usesTls: boolean,
+  settings: Settings,
+): { client: Client; checkBinding: () => void } {
+  let isOffered = false;
+  let isProven = false;
+  function requireBinding(isBound: boolean): void {
+    if (isBound || settings.channelBinding !== "require") return;
+    const reason = "the server did not use channel binding: it needs TLS and scram-sha-256";
+    throw new BackendError("permission_denied", reason);
+  }
+  const client = new Client({
+    ...(settings.relay ?? host),
+    database: settings.database,
+    user: settings.user,
+    password() {
+      requireBinding(isOffered);
+      return passwordFor(host, settings);
+    },
+    options: settings.options,
+    application_name: settings.applicationName,
+    ssl: usesTls && tlsOptionsFor(host.host, settings),
+    enableChannelBinding: usesTls && settings.channelBinding !== "disable",
+    keepAlive: true,
+    keepAliveInitialDelayMillis: 30_000,
+  });
+  client.on("error", () => destroy(client));
+  client.connection.on("authenticationSASL", ({ mechanisms }: { mechanisms: string[] }) => {
+    isOffered = usesTls && mechanisms.includes("SCRAM-SHA-256-PLUS");
+  });
+  client.connection.on("authenticationSASLFinal", () => (isProven = isOffered));
+  if (settings.channelBinding === "require") {
+    // pg remembers the password, and would give it to a server that changes the method midway.
+    for (const request of ["authenticationCleartextPassword", "authenticationMD5Password"])
+      client.connection.on(request, () => isOffered && destroy(client));
+  }
+  return { client, checkBinding: () => requireBinding(isProven) };
+}
+
+async function examine(client: Client, { mustBeWritable }: Settings): Promise<Session> {
+  const { rows } = await client.query<{
+    standby: boolean;
+    read_only: boolean;
+    pid: number;
+    version: number;
+  }>(
+    `SELECT pg_is_in_recovery() AS standby, pg_backend_pid() AS pid,
+       current_setting('transaction_read_only')::boolean AS read_only,
+       current_setting('server_version_num')::integer AS version`,
+  );
+  const [server] = rows;
+  if (server?.standby !== false || (mustBeWritable && server.read_only)) throw notPrimary();
+  if (server.version < 110_000)
+    throw new BackendError("unsupported", "the server is older than PostgreSQL 11: upgrade it");
+  // A pooler makes up the process ID that it sends during the login.
+  return { client, isPooled: server.pid !== Reflect.get(client, "processID") };
+}

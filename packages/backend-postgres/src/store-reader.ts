@@ -1,0 +1,106 @@
+/** Reads one store's entries and log. */
+
+import type {
+  LoadedStore,
+  LogHead,
+  LogRecord,
+  Position,
+  Revision,
+  StoreChange,
+} from "@engenho/sdk";
+import { escapeIdentifier } from "pg";
+import type { Settings } from "./client/address.ts";
+import type { Connection } from "./client/connection.ts";
+import { entryOf, referenceOf, revisionOf, storeRemoved } from "./rows.ts";
+
+const pageRecords = 1_000;
+const pageBytes = 2 * 1024 * 1024;
+
+interface HeadRow {
+  readonly position: string;
+  readonly commit_id: string;
+}
+
+interface EntryRow {
+  readonly position: null;
+  readonly key: string;
+  readonly revision: Revision;
+  readonly envelope: Uint8Array;
+}
+
+interface LogRow extends HeadRow {
+  readonly previous: string;
+  readonly previous_commit_id: string;
+  readonly key: string;
+  readonly envelope: Uint8Array | null;
+}
+
+export class StoreReader {
+  readonly #connection: Connection;
+  readonly #schema: string;
+  readonly #store: string;
+
+  constructor(connection: Connection, { schema, store }: Settings) {
+    this.#connection = connection;
+    this.#schema = escapeIdentifier(schema);
+    this.#store = store;
+  }
+
+  /** One statement sees one snapshot, and the server streams its rows. */
+  async load(signal: AbortSignal | undefined): Promise<LoadedStore> {
+    const rows = await this.#connection.query<HeadRow | EntryRow>(
+      `SELECT pg_is_in_recovery() AS standby, position, commit_id,
+         NULL AS key, NULL AS revision, NULL AS envelope
+       FROM ${this.#schema}.engenho_stores WHERE store = $1
+       UNION ALL
+       SELECT pg_is_in_recovery(), NULL, NULL, key, revision, envelope
+       FROM ${this.#schema}.engenho_entries WHERE store = $1`,
+      [this.#store],
+      { signal },
+    );
+    const entries = rows
+      .filter((row) => row.position === null)
+      .map(({ key, revision, envelope }) => entryOf(key, revision, envelope));
+    return { ...headOf(rows.find((row) => row.position !== null)), entries, consistent: true };
+  }
+
+  async latest(signal: AbortSignal): Promise<LogHead> {
+    const [row] = await this.#connection.query<HeadRow>(
+      `SELECT pg_is_in_recovery() AS standby, position, commit_id
+       FROM ${this.#schema}.engenho_stores WHERE store = $1`,
+      [this.#store],
+      { signal },
+    );
+    return headOf(row);
+  }
+
+  async readAfter(position: Position, signal: AbortSignal): Promise<readonly LogRecord[]> {
+    const rows = await this.#connection.query<LogRow>(
+      `WITH page AS (
+         SELECT * FROM ${this.#schema}.engenho_log WHERE store = $1 AND position > $2
+         ORDER BY position LIMIT ${pageRecords})
+       SELECT pg_is_in_recovery() AS standby, position, previous, commit_id, previous_commit_id,
+         key, envelope
+       FROM page WHERE logged_bytes <= (SELECT min(logged_bytes) FROM page) + ${pageBytes}
+       ORDER BY position`,
+      [this.#store, position],
+      { signal },
+    );
+    return rows.map((row) => ({
+      ...headOf(row),
+      previous: BigInt(row.previous),
+      previousCommitId: row.previous_commit_id,
+      changes: [changeOf(row)],
+    }));
+  }
+}
+
+function headOf(row: HeadRow | undefined): LogHead {
+  if (row === undefined) throw storeRemoved();
+  return { position: BigInt(row.position), commitId: row.commit_id };
+}
+
+function changeOf({ key, envelope, position, commit_id }: LogRow): StoreChange {
+  if (envelope === null) return { type: "remove", ref: referenceOf(key) };
+  return { type: "put", entry: entryOf(key, revisionOf(BigInt(position), commit_id), envelope) };
+}

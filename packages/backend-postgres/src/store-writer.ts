@@ -1,0 +1,187 @@
+/** Commits batches and restores to one store, and fences those whose reply was lost. */
+
+import { randomBytes } from "node:crypto";
+import { BackendError, type BatchedWrite, type StoredEntry, type Written } from "@engenho/sdk";
+import { escapeIdentifier } from "pg";
+import type { Settings } from "./client/address.ts";
+import type { Connection } from "./client/connection.ts";
+import { keyOf, revisionOf, storeRemoved } from "./rows.ts";
+
+/** A restore is uploaded in statements of about this many bytes. */
+const partBytes = 4 * 1024 * 1024;
+
+/** The server gets one more millisecond for this many bytes that it must store. */
+const bytesPerMs = 1_000;
+
+interface Request {
+  readonly commitId: string;
+  readonly writes?: readonly BatchedWrite[];
+  /** The entries that were staged under the commit id, and now replace the store. */
+  readonly staged?: readonly StoredEntry[];
+  readonly raisesFence?: boolean;
+}
+
+interface Commit {
+  /** The position of the first write that succeeded. The others follow it one by one. */
+  readonly first: string;
+  readonly previous: string;
+  readonly previousCommitId: string;
+  /** A letter for each write: `c` for a conflict, `r` if an entry existed, or else `n`. */
+  readonly results: string;
+}
+
+/**
+ * A request commits only if it names the store's current fence. Raising the fence therefore cancels
+ * every request that is still on its way. Other handles learn the new value, and send theirs again.
+ */
+export class StoreWriter {
+  /** The start of this handle's commit ids. */
+  readonly id: string = randomBytes(8).toString("hex");
+  readonly #connection: Connection;
+  readonly #settings: Settings;
+  readonly #schema: string;
+  #commits = 0;
+  #fence = 0;
+  /** The fence of a request that has failed and might still commit. */
+  #lostAt: number | undefined;
+
+  constructor(connection: Connection, settings: Settings) {
+    this.#connection = connection;
+    this.#settings = settings;
+    this.#schema = escapeIdentifier(settings.schema);
+  }
+
+  async writeMany(writes: readonly BatchedWrite[]): Promise<readonly (Written | "conflict")[]> {
+    const commitId = this.#nextCommitId();
+    const commit = await this.#commit({ commitId, writes });
+    let next = BigInt(commit.first);
+    let before = { previous: BigInt(commit.previous), previousCommitId: commit.previousCommitId };
+    return Array.from(commit.results, (result) => {
+      if (result === "c") return "conflict";
+      const position = next++;
+      const revision = revisionOf(position, commitId);
+      const written = { position, commitId, revision, replaced: result === "r", ...before };
+      before = { previous: position, previousCommitId: commitId };
+      return written;
+    });
+  }
+
+  /** Uploads without a lock, and then commits once. That empties the log, so handles reload. */
+  async replaceAll(entries: readonly StoredEntry[]): Promise<Written> {
+    const commitId = this.#nextCommitId();
+    try {
+      for (const part of partsOf(entries)) await this.#stage(part, commitId).catch(throwAsUnsent);
+      const { first } = await this.#commit({ commitId, staged: entries });
+      return { position: BigInt(first), commitId };
+    } catch (error) {
+      // If this fails too, trimming removes the rows after a day.
+      const text = `DELETE FROM ${this.#schema}.engenho_staged WHERE store = $1 AND commit_id = $2`;
+      await this.#connection.query(text, [this.#settings.store, commitId]).catch(() => {});
+      throw error;
+    }
+  }
+
+  /** Trims the log of a quiet store, unless this handle has only read. */
+  async trim(): Promise<void> {
+    if (this.#commits > 0) await this.#call({ commitId: this.id }, this.#fence);
+  }
+
+  /** Resolves when no failed request of this handle can commit any more. */
+  async fenceLostRequest(signal?: AbortSignal): Promise<void> {
+    const fence = this.#lostAt;
+    if (fence === undefined) return;
+    await this.#call({ commitId: this.id, raisesFence: true }, fence, signal).catch(throwAsUnsent);
+    if (this.#lostAt === fence) this.#lostAt = undefined;
+  }
+
+  #nextCommitId(): string {
+    return this.id + (this.#commits++).toString(36);
+  }
+
+  async #commit(request: Request): Promise<Commit> {
+    await this.fenceLostRequest();
+    for (;;) {
+      const fence = this.#fence;
+      try {
+        const commit = await this.#call(request, fence);
+        if (commit !== undefined) return commit;
+      } catch (error) {
+        if (BackendError.from(error).outcome === "unknown") this.#lostAt = fence;
+        // If the server is out of reach, the next read or write raises the fence first.
+        await this.fenceLostRequest().catch(() => {});
+        throw error;
+      }
+    }
+  }
+
+  /** Returns undefined, and has changed nothing, if the store has another fence. */
+  async #call(request: Request, fence: number, signal?: AbortSignal): Promise<Commit | undefined> {
+    const { commitId, writes = [], staged, raisesFence = false } = request;
+    const { store, listen, timeoutMs } = this.#settings;
+    const entries = writes.flatMap(({ entry }) => entry ?? []);
+    // The server gives up on the lock before the client does, so that no process is left waiting.
+    const lockMs = Math.ceil(timeoutMs * 0.75);
+    const [row] = await this.#connection.query<{
+      reply: { fence: number | null; commit?: Commit };
+    }>(
+      `CALL ${this.#schema}.engenho_write_v1($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, NULL)`,
+      [
+        store,
+        fence,
+        raisesFence,
+        commitId,
+        listen,
+        lockMs,
+        staged?.length,
+        writes.map(({ ref }) => keyOf(ref)),
+        // A caller's revision can be any text, including some that PostgreSQL would refuse.
+        writes.map(({ expected }) => expected?.replaceAll(/[^\w-]/g, "?")),
+        writes.map(({ entry }) => entry?.envelope.length),
+        Buffer.concat(entries.map(({ envelope }) => envelope)),
+      ],
+      { signal, extraMs: storingMs(staged ?? entries) },
+    );
+    if (row === undefined || row.reply.fence === null) throw storeRemoved();
+    this.#fence = row.reply.fence;
+    return row.reply.commit;
+  }
+
+  async #stage(entries: readonly StoredEntry[], commitId: string): Promise<void> {
+    await this.#connection.query(
+      `INSERT INTO ${this.#schema}.engenho_staged (store, commit_id, key_hash, key, envelope)
+       SELECT $1, $2, sha256(convert_to(key, 'UTF8')), key,
+         substr($5::bytea, (sum(size) OVER (ORDER BY number))::integer - size + 1, size)
+       FROM unnest($3::text[], $4::integer[]) WITH ORDINALITY AS part (key, size, number)`,
+      [
+        this.#settings.store,
+        commitId,
+        entries.map(({ ref }) => keyOf(ref)),
+        entries.map(({ envelope }) => envelope.length),
+        Buffer.concat(entries.map(({ envelope }) => envelope)),
+      ],
+      { extraMs: storingMs(entries) },
+    );
+  }
+}
+
+function* partsOf(entries: readonly StoredEntry[]): Generator<readonly StoredEntry[]> {
+  let start = 0;
+  let bytes = 0;
+  for (const [index, { envelope }] of entries.entries()) {
+    bytes += envelope.length;
+    if (bytes < partBytes && index < entries.length - 1) continue;
+    yield entries.slice(start, index + 1);
+    start = index + 1;
+    bytes = 0;
+  }
+}
+
+function storingMs(entries: readonly StoredEntry[]): number {
+  return entries.reduce((ms, { envelope }) => ms + Math.ceil(envelope.length / bytesPerMs), 0);
+}
+
+/** A step before the caller's write has failed, so that write has not happened. */
+function throwAsUnsent(cause: unknown): never {
+  const { code, reason } = BackendError.from(cause);
+  throw new BackendError(code, reason, { cause, outcome: "none" });
+}
