@@ -20,6 +20,9 @@ const variable = "ENGENHO_KUBE_SERVER";
 // process.
 const server = JSON.parse((process.env[variable] ??= await startServer())) as RequestTarget;
 
+const serverUrl = new URL(server.endpoint);
+const direct = { host: serverUrl.hostname, port: Number(serverUrl.port) };
+
 /** One built-in, one namespaced custom and one cluster-scoped custom kind. */
 const kinds: Readonly<Record<string, string>> = {
   ConfigMap: "/api/v1",
@@ -36,7 +39,10 @@ export function kubeSubject(
 ): Subject {
   const open = (context: StoreContext): Promise<StoreBackend> => {
     const store = storeOf(context);
-    const { endpoint, token: bearerToken, ca } = server;
+    const { token: bearerToken, ca } = server;
+    // The server's certificate is for 127.0.0.1, so it is also valid through the relay.
+    const { host, port } = context.endpoint ?? direct;
+    const endpoint = `https://${host}:${port}`;
     const access = { endpoint, bearerToken, tls: { ca } };
     const held = { kinds: Object.keys(kinds), createNamespaces: true, timeoutMs: 60_000 };
     return openKubeBackend({ ...access, ...held, ...options, store }, { prefix: `${store}-` });
@@ -45,6 +51,7 @@ export function kubeSubject(
     name,
     open,
     reopen: open,
+    endpoint: direct,
     async crash(context, survivor) {
       // A TLS handshake costs more than a request, so the connection is reused.
       const agent = new Agent({ keepAlive: true });

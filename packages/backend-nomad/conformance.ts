@@ -19,8 +19,10 @@ import { readTestJob, writeTestJob } from "./src/testing/test-jobs.ts";
 // server stops when this process exits.
 const address = (process.env["ENGENHO_NOMAD_SERVER"] ??= (await startNomad()).address);
 
-const scratchOf = ({ directory }: StoreContext): ScratchStore => ({
-  options: { address },
+const server = new URL(address);
+
+const scratchOf = ({ directory, endpoint }: StoreContext): ScratchStore => ({
+  options: { address: endpoint ? `http://${endpoint.host}:${endpoint.port}` : address },
   name: directory,
 });
 
@@ -34,6 +36,7 @@ export default defineSubject({
   module: import.meta.url,
   manifest: { write: writeTestJob, read: readTestJob },
   samples,
+  endpoint: { host: server.hostname, port: Number(server.port) },
   open: (context) => openScratch(scratchOf(context)),
   reopen: (context) => openScratch(scratchOf(context)),
   async crash(context, survivor) {

@@ -9,7 +9,7 @@ import {
   type StoreBackend,
   type Written,
 } from "@engenho/sdk";
-import { follow } from "./changes.ts";
+import { follow, type LastRead } from "./changes.ts";
 import { connect, rethrow, type Server } from "./connection.ts";
 import { entryOf, fieldOf, keysOf, valueOf } from "./layout.ts";
 
@@ -39,6 +39,7 @@ export async function createRedisBackend(options: RedisBackendOptions): Promise<
   const keys = keysOf(store);
   const [entriesKey, , positionKey] = keys;
   const redis = await connect(server);
+  const last: LastRead = { record: undefined };
 
   async function write(ref: ResourceRef, expected: Expected, value: Buffer | ""): Promise<Written> {
     const reply = await redis
@@ -52,6 +53,7 @@ export async function createRedisBackend(options: RedisBackendOptions): Promise<
 
   const driver: Driver = {
     async load() {
+      last.record = undefined;
       if (create) await redis.setnx(positionKey, 0).catch(rethrow);
       // The position comes first. The SDK uses the log to catch up with writes that happen in
       // between.
@@ -63,7 +65,7 @@ export async function createRedisBackend(options: RedisBackendOptions): Promise<
     },
     put: (entry, expected) => write(entry.ref, expected, valueOf(entry)),
     remove: (ref, expected) => write(ref, expected, ""),
-    changes: async (from, signal) => follow(server, keys, from, signal),
+    changes: async (from, signal) => follow(server, keys, from, last, signal),
     sync: async () => BigInt((await redis.get(positionKey).catch(rethrow)) ?? 0),
     close: async () => redis.disconnect(),
   };

@@ -1,11 +1,17 @@
 /** Follows the log of a store. */
 
+import { isDeepStrictEqual } from "node:util";
 import type { FeedEvent, StoreChange } from "@engenho/sdk";
 import type { Redis } from "ioredis";
 import { connect, rethrow, type Server } from "./connection.ts";
 import { entryOf, type Keys, refOf } from "./layout.ts";
 
 type LogRecord = [id: Buffer, change: [field: Buffer, value: Buffer]];
+
+/** The last record that a handle has read since its load. It outlives a connection. */
+export interface LastRead {
+  record: LogRecord | undefined;
+}
 
 /** One script, so that the position and the records are from the same instant. */
 const readLog = `return {
@@ -17,6 +23,7 @@ export async function* follow(
   server: Server,
   keys: Keys,
   from: bigint,
+  last: LastRead,
   signal: AbortSignal,
 ): AsyncGenerator<FeedEvent> {
   // A blocking read needs a connection of its own.
@@ -24,7 +31,7 @@ export async function* follow(
   const stop = (): void => redis.disconnect();
   signal.addEventListener("abort", stop);
   try {
-    yield* readEvents(redis, keys, from, signal);
+    yield* readEvents(redis, keys, from, last, signal);
   } catch (error) {
     if (!signal.aborted) rethrow(error);
   } finally {
@@ -37,8 +44,18 @@ async function* readEvents(
   redis: Redis,
   keys: Keys,
   from: bigint,
+  last: LastRead,
   signal: AbortSignal,
 ): AsyncGenerator<FeedEvent> {
+  // After a failover, new writes can reuse the positions of lost ones. A failover breaks the
+  // connection, so one comparison for each connection is enough.
+  const [record] = (await redis.xrangeBuffer(keys[1], `${from}`, `${from}`)) as LogRecord[];
+  if (record && last.record?.[0].equals(record[0]) && !isDeepStrictEqual(record, last.record)) {
+    yield { type: "gap", reason: "the server lost writes", isOtherHistory: true };
+    return;
+  }
+  last.record = record;
+
   let position = from;
   while (!signal.aborted) {
     const reply = await redis.callBuffer("EVAL", readLog, 3, ...keys, `${position + 1n}`);
@@ -50,7 +67,9 @@ async function* readEvents(
       yield { type: "gap", reason: "the log was trimmed, or the server lost writes" };
       return;
     }
-    for (const [, [field, value]] of records) {
+    for (const next of records) {
+      const [, [field, value]] = next;
+      last.record = next;
       position += 1n;
       yield { type: "changes", position, changes: [changeOf(field.toString(), value)] };
     }

@@ -4,9 +4,10 @@ import { execFile } from "node:child_process";
 import { cp, mkdtemp, readFile, rm, symlink, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { type Report, requirements, runSuite } from "@engenho/conformance";
+import { pluginSubject, type Report, requirements, runSuite } from "@engenho/conformance";
 import { serverForTests, startValkey, suiteShare, valkey } from "@engenho/testbed";
 import { afterAll, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
+import { plugin } from "../src/plugin.ts";
 
 const server = await serverForTests(valkey);
 const running = server && (await startValkey(server));
@@ -51,6 +52,7 @@ describe.skipIf(running === undefined)("on a real server", { timeout: 0 }, () =>
       "EXT-015",
       "EXT-018",
       "EXT-019",
+      "EXT-021",
     ];
     const share = suiteShare(...onBrokenConnections);
     const { status, passed, others } = await conformance(join(example, "src"), ...share);
@@ -72,6 +74,13 @@ describe.skipIf(running === undefined)("on a real server", { timeout: 0 }, () =>
     const { status, others } = await conformance(source, "--filter", "EXT-015");
     expect(others).toMatchObject([{ id: "EXT-015", status: "failed" }]);
     expect(status).toBe(1);
+  });
+
+  test("a handle works after the server has restarted", async () => {
+    const restart = async (): Promise<void> => await running?.restart();
+    const subject = await pluginSubject(plugin, address, { restart });
+    const { subjects } = await runSuite([subject], requirements, { ids: ["CORE-122"] });
+    expect(subjects[0]?.requirements).toMatchObject([{ status: "passed" }]);
   });
 
   test("the subject module has the same hooks", async () => {

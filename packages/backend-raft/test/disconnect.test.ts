@@ -1,6 +1,6 @@
 /**
- * Runs the requirements that compact the history of a real etcd, with connections that break and
- * recover.
+ * Runs the requirements that restart a real etcd or compact its history, with connections that
+ * break and recover.
  */
 
 import { defineSubject, requirements, type StoreContext, storeName } from "@engenho/conformance";
@@ -28,6 +28,11 @@ const subject = defineSubject({
   open,
   reopen: open,
   endpoint: direct,
+  async restart() {
+    for (const each of cluster?.members ?? []) await each.kill();
+    await Promise.all((cluster?.members ?? []).map((each) => each.start()));
+    await cluster?.leader();
+  },
   async compact() {
     const { header } = (await gateway(member.origin, "kv/range", { key: btoa("any") })) as {
       readonly header: { readonly revision: string };
@@ -39,6 +44,8 @@ const subject = defineSubject({
 // etcd compacts all stores at once, so these run one after another.
 describe.skipIf(cluster === undefined)("on a real etcd", () => {
   for (const requirement of requirements)
-    if (["EXT-014", "EXT-015", "EXT-017", "WATCH-039", "DUR-025"].includes(requirement.id))
+    if (
+      ["CORE-122", "EXT-014", "EXT-015", "EXT-017", "WATCH-039", "DUR-025"].includes(requirement.id)
+    )
       conformance(subject, { timeoutMs: 120_000, requirements: [requirement] });
 });

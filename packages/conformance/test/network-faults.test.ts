@@ -3,7 +3,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, test } from "vitest";
 import { requirements, runSuite, type Subject } from "../src/index.ts";
-import { judgeMutant, mutants } from "../src/mutants/index.ts";
 import { remote, remoteSubject } from "../src/mutants/subjects/remote/subject.ts";
 import type { RequirementReport } from "../src/report/report.ts";
 import { traceLines } from "../src/report/trace-lines.ts";
@@ -19,29 +18,20 @@ async function resultsOf(
   return subjects[0]?.requirements ?? [];
 }
 
-test.each([
-  [{ hasEndpoint: true }, ["CORE-027", "CORE-028", "CONC-014", "EXT-016", "EXT-017", "EXT-018"]],
-  [{ hasEndpoint: true, hasSync: false }, ["CONC-014", "EXT-015", "EXT-016", "EXT-017", "EXT-018"]],
-  [{}, ["CORE-027", "CONC-014", "EXT-016", "EXT-017", "EXT-018"]],
-  [{ isExclusive: true, hasEndpoint: true }, ["CORE-027", "CORE-120", "CONC-014"]],
-  [{ isExclusive: true }, ["CORE-027", "CORE-120", "CONC-014"]],
+const onAnyServer = ["CORE-027", "CORE-121", "CORE-122", "CONC-014"];
+const onSharedStores = [...onAnyServer, "EXT-016", "EXT-017", "EXT-018", "EXT-021"];
+
+test.concurrent.each([
+  [{ hasEndpoint: true }, [...onSharedStores, "CORE-028", "CONC-015", "CONC-016", "EXT-020"]],
+  [{ hasEndpoint: true, hasSync: false }, [...onSharedStores, "EXT-015", "EXT-020"]],
+  [{}, onSharedStores],
+  [{ isExclusive: true, hasEndpoint: true }, [...onAnyServer, "CORE-120", "CONC-015"]],
+  [{ isExclusive: true }, [...onAnyServer, "CORE-120"]],
 ])("a correct driver with %j passes", async (options, ids) => {
   const results = await resultsOf(remoteSubject(options), ids);
-  expect(results.map(({ id, status, message }) => [id, message ?? status])).toEqual(
-    ids.map((id) => [id, "passed"]),
+  expect(new Map(results.map(({ id, status, message }) => [id, message ?? status]))).toEqual(
+    new Map(ids.map((id) => [id, "passed"])),
   );
-});
-
-test.each([
-  "interrupted-query-is-empty",
-  "write-resent-after-break",
-  "writes-after-lost-lock",
-  "compaction-not-checked",
-])("%s is found", async (id) => {
-  const verdicts = mutants
-    .filter((mutant) => mutant.id === id)
-    .map((mutant) => judgeMutant(mutant, requirements, { extent: "named" }));
-  expect(await Promise.all(verdicts)).toMatchObject([{ faults: [] }]);
 });
 
 test("a subject that names an endpoint and ignores the relay is skipped, not passed", async () => {

@@ -3,10 +3,10 @@ import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 import { buffer } from "node:stream/consumers";
 import { expect, onTestFinished, test } from "vitest";
-import { type Relay, startRelay } from "../src/fixtures/relay/relay.ts";
+import { type AimingRelay, type Relay, startRelay } from "../src/fixtures/relay/relay.ts";
 
 interface Echo {
-  readonly relay: Relay;
+  readonly relay: AimingRelay;
   readonly received: string[];
   readonly accepted: Socket[];
 }
@@ -22,7 +22,7 @@ async function relayToEcho(delayMs = 0): Promise<Echo> {
   });
   await once(server.listen(0, "127.0.0.1"), "listening");
   const { port } = server.address() as AddressInfo;
-  const relay = await startRelay({ host: "127.0.0.1", port, delayMs });
+  const relay = (await startRelay({ host: "127.0.0.1", port, delayMs })) as AimingRelay;
   onTestFinished(async () => {
     await relay.close();
     server.close();
@@ -105,6 +105,56 @@ test("a dropped reply is one that the server has sent", async () => {
   expect(await dropped).toBe(true);
   expect(received).toEqual(["begin", "commit"]);
   expect(await send(dial(relay), "again")).toBe("again");
+});
+
+test.each([
+  ["nothing", ""],
+  ["half", "one\ntwo\nthre"],
+  ["some records", "one\ntwo\nthree\n"],
+  ["all but the end", "one\ntwo\nthree\nfo"],
+  ["everything", "one\ntwo\nthree\nfourteen.\n"],
+] as const)("a client gets %s of a reply before a cut", async (arrives, expected) => {
+  const { relay } = await relayToEcho();
+  const socket = dial(relay);
+  const striking = relay.aim({ direction: "reply", arrives, ending: "cut" }, 0);
+  socket.write("one\ntwo\nthree\nfourteen.\n");
+  expect(String(await buffer(socket))).toBe(expected);
+  expect(await striking).toBe(true);
+});
+
+test("the rest of a request arrives after its client was cut off and has written again", async () => {
+  const { relay, received, accepted } = await relayToEcho();
+  void relay.aim({ direction: "request", arrives: "half", ending: "cut client" }, 0);
+  expect(await send(dial(relay), "abcd")).toBeUndefined();
+  await send(dial(relay), "newer");
+  expect(accepted[0]?.destroyed).toBe(false);
+  await relay.release();
+  await expect.poll(() => received).toEqual(["ab", "newer", "cd"]);
+  await expect.poll(() => accepted[0]?.destroyed).toBe(true);
+});
+
+test("a client learns only at the release that the server was cut off", async () => {
+  const { relay, accepted } = await relayToEcho();
+  const socket = dial(relay);
+  void relay.aim({ direction: "reply", arrives: "nothing", ending: "cut server" }, 0);
+  const reply = send(socket, "a");
+  await expect.poll(() => accepted[0]?.destroyed).toBe(true);
+  expect(socket.readyState).toBe("open");
+  await relay.release();
+  expect(await reply).toBeUndefined();
+});
+
+test("a held reply arrives before that of a later request", async () => {
+  const { relay } = await relayToEcho();
+  const socket = dial(relay);
+  const striking = relay.aim({ direction: "reply", arrives: "nothing", ending: "hold" }, 0);
+  socket.write("first");
+  await striking;
+  socket.write("second");
+  await send(dial(relay), "elsewhere");
+  expect(socket.bytesRead).toBe(0);
+  await relay.release();
+  expect(String(await buffer(socket.end()))).toBe("firstsecond");
 });
 
 test("restore cancels a drop", async () => {

@@ -87,7 +87,7 @@ export const layers: readonly Layer[] = [
   },
   {
     name: "conformance/harness",
-    files: /^packages\/conformance\/src\/(?:runner|scenarios|checkers|fixtures)\//,
+    files: /^packages\/conformance\/src\/(?:runner|scenarios|sweep|checkers|fixtures)\//,
     uses: ["conformance/requirements", "conformance/report"],
     packages: [SDK],
     node: true,

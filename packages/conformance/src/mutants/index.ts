@@ -25,6 +25,8 @@ import { diskMutants } from "./durability/disk.ts";
 import { durabilityMutants } from "./durability/persistence.ts";
 import { writeAheadLogMutants } from "./durability/write-ahead-log.ts";
 import { externalEdgeCaseMutants } from "./external/edge-cases.ts";
+import { layerMutants } from "./external/layers.ts";
+import { networkFaultMutants } from "./external/network-faults.ts";
 import { externalMutants } from "./external/other-clients.ts";
 import { serverMutants } from "./external/servers.ts";
 import type { Mutant } from "./mutant.ts";
@@ -81,5 +83,7 @@ export const mutants: readonly Mutant[] = [
   ...outsideMutants,
   ...optionalMethodMutants,
   ...serverMutants,
+  ...networkFaultMutants,
+  ...layerMutants,
   ...reportedMutants,
 ];

@@ -16,6 +16,7 @@ import { layoutRequirements } from "./core/layouts.ts";
 import { lifecycleRequirements } from "./core/lifecycle.ts";
 import { listRequirements } from "./core/list.ts";
 import { lostLockRequirements } from "./core/lost-lock.ts";
+import { objectStoreRequirements } from "./core/object-store.ts";
 import { openingRequirements } from "./core/opening.ts";
 import { optionalMethodRequirements } from "./core/optional-methods.ts";
 import { preconditionRequirements } from "./core/preconditions.ts";
@@ -76,6 +77,7 @@ export const requirements: readonly Requirement[] = [
   ...externalWriteRequirements,
   ...layoutRequirements,
   ...lostLockRequirements,
+  ...objectStoreRequirements,
   ...openingRequirements,
   ...optionalMethodRequirements,
   ...networkRequirements,

@@ -16,6 +16,7 @@ export const sleepingIds: readonly string[] = ["WATCH-038", "EXT-016", "EXT-019"
 /** Short checks for the mistakes that new backends make most often. */
 export const basicIds: readonly string[] = [
   "CORE-001",
+  "CORE-123",
   "CORE-082",
   "CORE-044",
   "CORE-100",

@@ -11,7 +11,7 @@ import { errorLine } from "./results/error-line.ts";
 import type { StoreHistory } from "./history/call-history.ts";
 import { killProcess } from "./kill/kill-process.ts";
 import { runScript, type Script } from "./kill/script.ts";
-import { currentScope, noteProgress } from "./leaks/requirement-scope.ts";
+import { currentScope, noteProgress, runOutsideScopes } from "./leaks/requirement-scope.ts";
 import { isSkip, SkipSignal } from "./results/skip-signal.ts";
 import type { Damage, OutsideWriter, StoreContext, Subject } from "./subject/subject.ts";
 import { sourceOf } from "./subject/subject-source.ts";
@@ -180,7 +180,10 @@ export class StoreInstance implements Instance {
   async restart(): Promise<void> {
     const { subject } = this.#owner;
     if (subject.restart === undefined) throw new SkipSignal("the subject has no restart()");
-    await this.#history.hook("restart", [], () => subject.restart?.(this.#context));
+    // The new server outlives the check, and is not its leak.
+    await this.#history.hook("restart", [], () =>
+      runOutsideScopes(() => subject.restart?.(this.#context)),
+    );
   }
 
   async rollBackTo(image: Instance, clearsFirst: boolean): Promise<StoreBackend> {

@@ -1,10 +1,11 @@
 /** The calls that faults are aimed at. */
 
-import { encodeSnapshot, type WriteOptions } from "@engenho/sdk";
+import { type Capabilities, encodeSnapshot, type WriteOptions } from "@engenho/sdk";
 import { assert, assertEqual } from "../checkers/assertions.ts";
 import { maxBodyBytesOf } from "../fixtures/kind-capabilities.ts";
 import { longestValue } from "../fixtures/large-manifests.ts";
 import { snapshotEntry } from "../fixtures/snapshot-entry.ts";
+import { mapConcurrently } from "../runner/map-concurrently.ts";
 import type { Value, Values } from "./possible-state.ts";
 import type { TrackedStore } from "./tracked-store.ts";
 
@@ -56,7 +57,11 @@ export const open: Call = {
   async fill(store, size) {
     const names = numbered("kept", size === "large" ? manyResources : 3);
     const length = valueLength(store, size, names.length);
-    await Promise.all(names.map((name) => store.apply(name, store.newValue("kept", length))));
+    await mapConcurrently(names, 16, (name) =>
+      store.retry("a write did not succeed", () =>
+        store.apply(name, store.newValue("kept", length)),
+      ),
+    );
   },
   async prepare(store) {
     await store.within(store.backend.close(), "close() did not settle");
@@ -80,8 +85,9 @@ export const replace: Call = {
   type: "write",
   sizes: bothSizes,
   async prepare(store, size) {
-    const { revision } = await store.write("target", "old");
-    return prepareApply(store, { verb: "replace", target: "target", ifRevision: revision, size });
+    const target = store.nextTarget();
+    const { revision } = await store.write(target, "old");
+    return prepareApply(store, { verb: "replace", target, ifRevision: revision, size });
   },
 };
 
@@ -90,12 +96,13 @@ export const remove: Call = {
   type: "write",
   sizes: ["small"],
   async prepare(store) {
-    const { ref, revision } = await store.write("target", "old");
+    const target = store.nextTarget();
+    const { ref, revision } = await store.write(target, "old");
     const isConditional = store.fixtures.preconditions.includes("delete");
-    const write = { values: new Map([["target", undefined]]), isConditional };
+    const write = { values: new Map([[target, undefined]]), isConditional };
     const condition = isConditional ? { ifRevision: revision } : {};
     return {
-      target: "target",
+      target,
       start: (signal) =>
         store.track(write, () => store.backend.delete(ref, { ...condition, signal })),
     };
@@ -138,6 +145,14 @@ export const catchUp: Call = {
   text: "a list that must catch up",
   type: "read",
   sizes: bothSizes,
+  async fill(store, size) {
+    if (size === "small") return;
+    // One backlog of several pages. Writing as many for each trial would take too long.
+    store.relay?.pause();
+    await writeAsOther(store, size, manyResources);
+    await store.relay?.release();
+    store.situation = `the handle fell ${manyResources} writes behind`;
+  },
   async prepare(store, size) {
     store.relay?.pause();
     await writeBacklog(store, size);
@@ -159,6 +174,11 @@ export const reconnect: Call = {
     return { start: () => listAgain(store) };
   },
 };
+
+/** Whether a call only consists of other writes, as a restore does that is not atomic. */
+export function repeatsWrites(call: Call, capabilities: Capabilities): boolean {
+  return call === restore && capabilities.restore !== "atomic";
+}
 
 interface Apply {
   readonly verb: "create" | "replace";
@@ -184,9 +204,16 @@ function prepareApply(
 }
 
 async function writeBacklog(store: TrackedStore, size: Size): Promise<void> {
-  const names = numbered("missed", size === "large" ? severalResources : 2);
-  const length = valueLength(store, size, names.length);
-  for (const name of names) await store.writeAsOther(name, length);
+  await writeAsOther(store, size, size === "large" ? severalResources : 2);
+}
+
+/** The sizes are mixed, because a system may store a small record before an earlier large one. */
+async function writeAsOther(store: TrackedStore, size: Size, count: number): Promise<void> {
+  await store.witness();
+  const longest = valueLength(store, size, Math.min(count / 3, 20));
+  await mapConcurrently(numbered("missed", count), 8, (name, index) =>
+    store.writeAsOther(name, [longest, 0, longest >> 2][index % 3]),
+  );
 }
 
 function listAgain(store: TrackedStore): Promise<unknown> {

@@ -13,11 +13,11 @@ const mostLanes = 8;
 /** One job's access to stores. */
 export interface Lane extends Pick<Lanes, "context" | "isStopped"> {
   readonly seed: number;
-  /** Gives the action a new store, and removes that afterwards. With `unopened`, it has no handle. */
+  /** Gives the action a new store, and then removes it. An `unopened` one has no handle. */
   withStore<T>(action: (store: TrackedStore) => Promise<T>, how?: "unopened"): Promise<T>;
 }
 
-/** Throws the first failure, once the other lanes have stopped and so can no longer open handles. */
+/** Throws the first failure, once the other lanes have stopped opening handles. */
 export async function inLanes<Job>(
   context: CheckContext,
   jobs: readonly Job[],

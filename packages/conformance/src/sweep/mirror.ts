@@ -6,7 +6,7 @@ import type { Fixtures } from "../fixtures/fixtures.ts";
 
 export class Mirror {
   readonly resources: Map<string, Resource> = new Map();
-  /** Whether the watch has rejected. An outage allows that, and the reader must then watch again. */
+  /** Whether the watch has rejected. An outage allows that, and a reader then watches again. */
   hasRejected = false;
 
   /** The watch ends when its handle is closed. */

@@ -12,7 +12,7 @@ const directions: readonly Direction[] = ["request", "reply"];
 const parts: readonly Arrival[] = ["half", "some records", "all but the end"];
 const endings: readonly Ending[] = ["cut", "cut client", "cut server", "hold"];
 
-/** A call with more messages than this repeats itself, as when it reads one object after another. */
+/** A call with more messages repeats itself, as when it reads one object after another. */
 const mostMessages: Readonly<Record<Extent, number>> = {
   disconnect: Infinity,
   quick: 4,
@@ -36,10 +36,14 @@ export interface PlanOptions {
   readonly size: Size;
   readonly extent: Extent;
   readonly messages: MessageCounts;
+  /** Whether the call only repeats writes that are swept by themselves. Default: false. */
+  readonly isRepetition?: boolean;
   readonly random: Random;
 }
 
-export function planTrials({ call, size, extent, messages, random }: PlanOptions): Trial[] {
+export function planTrials(options: PlanOptions): Trial[] {
+  const { call, size, extent, messages, isRepetition = false, random } = options;
+  const limit = mostMessages[isRepetition && extent === "default" ? "quick" : extent];
   const aim = (disturbance: Disturbance, most: number): Trial[] =>
     someMessages(messages[disturbance.direction], most, random).map((message) => ({
       ...disturbance,
@@ -48,7 +52,7 @@ export function planTrials({ call, size, extent, messages, random }: PlanOptions
       message,
     }));
   const atEachMessage = (disturbances: readonly Disturbance[]): Trial[] =>
-    disturbances.flatMap((each) => aim(each, mostMessages[extent]));
+    disturbances.flatMap((each) => aim(each, limit));
   const atOneMessage = (faults: readonly Fault[]): Trial[] =>
     faults.flatMap((fault) => aim(random.pick(disturbancesOf(call, fault)), 1));
 

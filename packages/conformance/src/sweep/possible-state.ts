@@ -1,4 +1,4 @@
-/** What a store may hold, given that a write with an unknown outcome can take effect at any time. */
+/** What a store may hold, given that a write with an unknown outcome can take effect late. */
 
 /** The value of a resource, or undefined if it does not exist. */
 export type Value = string | undefined;

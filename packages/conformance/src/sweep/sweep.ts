@@ -4,7 +4,7 @@ import type { CheckContext } from "../runner/check-context.ts";
 import { isQuickMode } from "../runner/check-settings.ts";
 import { notApplicable } from "../scenarios/not-applicable.ts";
 import { Random } from "../scenarios/random.ts";
-import { type Call, firstOpen, type Size } from "./calls.ts";
+import { type Call, firstOpen, repeatsWrites, type Size } from "./calls.ts";
 import { inLanes } from "./lanes.ts";
 import { type Extent, lostReply, lostRequest, planTrials, someMessages } from "./plan.ts";
 import type { TrackedStore } from "./tracked-store.ts";
@@ -27,7 +27,8 @@ export async function sweep(context: CheckContext, calls: readonly Call[]): Prom
     const runPlan = async (run: (trial: Trial) => Promise<TrialResult>): Promise<void> => {
       const { messages } = await run(counting(call, size));
       const random = new Random(lane.seed);
-      for (const trial of planTrials({ call, size, extent, messages, random }))
+      const isRepetition = repeatsWrites(call, context.capabilities);
+      for (const trial of planTrials({ call, size, extent, messages, isRepetition, random }))
         if (!lane.isStopped && (await strike(trial, run))) strikes++;
     };
     if (call === firstOpen) {
@@ -135,7 +136,7 @@ function counting(call: Call, size: Size): Trial {
 }
 
 async function setUp(store: TrackedStore, call: Call, size: Size): Promise<void> {
-  await store.retry("the store could not be filled", async () => await call.fill?.(store, size));
+  await call.fill?.(store, size);
   await store.verify();
 }
 
@@ -146,7 +147,7 @@ async function runAndVerify(store: TrackedStore, trial: Trial): Promise<TrialRes
   return result;
 }
 
-/** Polls make the number of messages vary. If the call ends too early, this aims at its last one. */
+/** Polls make the number of messages vary. If a call has too few, this aims at its last one. */
 async function strike(trial: Trial, run: (trial: Trial) => Promise<TrialResult>): Promise<boolean> {
   for (let { message } = trial; message >= 0;) {
     const { hasStruck, messages } = await run({ ...trial, message });

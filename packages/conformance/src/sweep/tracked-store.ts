@@ -10,7 +10,7 @@ import {
   type StoreBackend,
   type WriteOptions,
 } from "@engenho/sdk";
-import { fail } from "../checkers/assertions.ts";
+import { fail, rejection } from "../checkers/assertions.ts";
 import { Fixtures } from "../fixtures/fixtures.ts";
 import { aiming, type AimingRelay } from "../fixtures/relay/relay.ts";
 import type { CheckContext, Instance } from "../runner/check-context.ts";
@@ -39,6 +39,8 @@ export interface Lanes {
 /** How long a handle that need not reconnect gets to do so, in milliseconds. */
 const optionalReconnectMs = 2_000;
 
+const targetNames = 20;
+
 export class TrackedStore {
   readonly instance: Instance;
   readonly lanes: Lanes;
@@ -57,6 +59,7 @@ export class TrackedStore {
   #witness: StoreBackend | undefined;
   #mirror: Mirror | undefined;
   #values = 0;
+  #targets = 0;
 
   constructor(instance: Instance, lanes: Lanes, seed: number) {
     const { capabilities, subject } = lanes.context;
@@ -83,6 +86,11 @@ export class TrackedStore {
   newValue(label: string, length = 0): string {
     const padding = Buffer.from(this.random.bytes(length >> 1)).toString("hex");
     return `${label}_${++this.#values}${padding}`;
+  }
+
+  /** Names take turns, because a broken write may leave its resource locked for some seconds. */
+  nextTarget(): string {
+    return `target-${this.#targets++ % targetNames}`;
   }
 
   /** Makes a write, and records what its result says about the store. */
@@ -130,7 +138,7 @@ export class TrackedStore {
     return (this.#witness ??= await this.retry("a second handle did not open", open));
   }
 
-  /** Lists once. Fails if a linearizable read is wrong, and throws a plain error if another lags. */
+  /** Lists once. A wrong result fails the check, or is a plain error if reads may lag. */
   async list(options: ReadOptions = {}, backend: StoreBackend = this.backend): Promise<Values> {
     const earlier = this.#state.copy();
     const { kind, format } = this.fixtures;
@@ -160,6 +168,9 @@ export class TrackedStore {
 
   /** Compares the handle, its watch and the system with the results so far. Returns the state. */
   async verify(): Promise<Values> {
+    // Read first, because a write can repair a wrong state, or make the store fail and hide it.
+    const failure = await this.within(rejection(this.list()), "a list did not settle");
+    if (failure?.value instanceof AssertionError) throw failure.value;
     await this.recover();
     const shown = await this.verifyOpenHandles();
     return this.#follows ? shown : await this.verifyReopened();

@@ -33,7 +33,7 @@ export interface Disturbance extends Fault {
 export interface Trial extends Disturbance {
   readonly call: Call;
   readonly size: Size;
-  /** Which of the messages in the fault's direction, from 0. With Infinity, they are only counted. */
+  /** Which message in the fault's direction, from 0. With Infinity, they are only counted. */
   readonly message: number;
 }
 
@@ -207,9 +207,12 @@ class RunningCalls {
 /** Lets the polls that follow earlier calls pass, so that the messages counted are the call's. */
 async function untilQuiet(relay: AimingRelay): Promise<void> {
   const total = (): number => relay.messages.request + relay.messages.reply;
-  for (let seen = -1, left = 10; seen !== total() && left > 0; left--) {
-    seen = total();
-    await wait(3);
+  // Count turns too: on a busy event loop, a timer fires before the sockets are read.
+  for (let quietTurns = 0, left = 30; quietTurns < 4 && left > 0; left--) {
+    const before = total();
+    await wait(1);
+    await nextTurn();
+    quietTurns = total() === before ? quietTurns + 1 : 0;
   }
 }
 

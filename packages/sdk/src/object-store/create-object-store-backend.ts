@@ -21,6 +21,9 @@ export interface ObjectStoreOptions extends Omit<BackendOptions, "positions"> {
   readonly pollMs?: number | undefined;
 }
 
+/** A private hook, through which the conformance suite calls the four methods directly. */
+const objectsKey = Symbol.for("engenho.backend.objectStore");
+
 const leastObjectBytes = 65_536;
 
 /**
@@ -47,13 +50,14 @@ export async function createObjectStoreBackend(
     await objects?.close?.();
     throw error;
   }
-  return createBackend(new LogDriver(objects, { create, readOnly, pollMs, clock }), {
+  const backend = await createBackend(new LogDriver(objects, { create, readOnly, pollMs, clock }), {
     // Each poll already shows whether the system answers.
     idleSyncMs: Infinity,
     ...options,
     capabilities: { durability: "process", ...options.capabilities },
     positions: { of: positionOf },
   });
+  return Object.defineProperty(backend, objectsKey, { value: objects });
 }
 
 function checkObjectStore(objects: ObjectStore): void {

@@ -11,6 +11,9 @@ import type { ObjectStore } from "./object-store.ts";
 import { Replica } from "./replica.ts";
 import { Requests } from "./requests.ts";
 
+/** The suite creates such keys itself, and leaves them behind if it is interrupted. */
+const testKeyPrefix = "0-test.";
+
 /**
  * Returns a plugin's `testing` member, except for `scratch`.
  *
@@ -34,7 +37,9 @@ export function objectStoreTesting(
   return {
     destroy: (address) =>
       using(address, async (requests) => {
-        const { numbered, waiting } = await listAll(requests);
+        const keys = await requests.list("");
+        const { numbered, waiting } = new Listing(keys);
+        await requests.remove(keys.filter((key) => key.startsWith(testKeyPrefix)));
         await requests.remove([...numbered, ...waiting].map(({ key }) => key));
         await requests.remove([formatKey]);
       }),

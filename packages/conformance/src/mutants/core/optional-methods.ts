@@ -88,6 +88,18 @@ export const optionalMethodMutants: readonly Mutant[] = [
     })),
   },
   {
+    id: "validate-restore-restores",
+    title: "validates a snapshot by restoring it",
+    breaks: ["CORE-124"],
+    make: inMemory((inner, reached) => ({
+      async validateRestore(snapshot) {
+        reached();
+        await inner.restore(snapshot);
+        return [];
+      },
+    })),
+  },
+  {
     id: "would-keep-tries-deleting",
     title: "finds out what a restore would keep by deleting",
     breaks: ["CORE-089"],

@@ -4,7 +4,9 @@ import { type ApplyResult, BackendError, type StoreBackend, type WriteOptions } 
 import { assertEqual, fail, rejection } from "../../checkers/assertions.ts";
 import { isLocked, reopenAfterFault } from "../../checkers/outages.ts";
 import { fixturesOf } from "../../fixtures/fixtures.ts";
+import { aiming } from "../../fixtures/relay/relay.ts";
 import type { CheckContext, Instance } from "../../runner/check-context.ts";
+import { settleWithin } from "../../runner/timing/deadline.ts";
 import { withRecoveryTimeout } from "../../runner/timing/result-timeout.ts";
 import { throughRelay } from "../../scenarios/index.ts";
 import { notApplicable } from "../../scenarios/not-applicable.ts";
@@ -26,6 +28,7 @@ export const lostLockRequirements: readonly Requirement[] = [
     check: throughRelay(async (context) => {
       await oldHolderDoesNotWrite(context);
       await oldHolderDoesNotOverwrite(context);
+      await unawareHolderDoesNotWrite(context);
     }),
   }),
 ];
@@ -64,6 +67,35 @@ async function oldHolderDoesNotOverwrite(context: CheckContext): Promise<void> {
       "while the first handle was disconnected, a second one replaced a resource; the first handle then accepted the old revision as ifRevision",
     );
   await assertSecondWriteRemains(store);
+}
+
+/** The lock is on one of a handle's first connections. */
+const mostConnections = 3;
+
+/** Only the server sees one connection end. The handle's other connections still work. */
+async function unawareHolderDoesNotWrite(context: CheckContext): Promise<void> {
+  for (let index = 0; index < mostConnections; index++) {
+    const store = await context.openAnother();
+    const relay = aiming(store.relay);
+    await write(store.backend, "first");
+    if (relay === undefined || index >= relay.connections) return;
+    store.recordFault?.(`only the server sees connection ${index + 1} close`);
+    relay.silenceOne(index);
+    await wait(200);
+    const opening = store.openAgain();
+    const second = isLocked((await rejection(opening))?.value) ? undefined : await opening;
+    if (second !== undefined) {
+      await write(second, "second");
+      // A write on the silent connection waits until the cut.
+      const failure = await settleWithin(rejection(write(store.backend, "stale")), 500);
+      if (failure === undefined)
+        fail(
+          "the server ended the connection with the lock, which the first handle could not see; a second handle opened the exclusive store, and the first handle still wrote to it",
+        );
+    }
+    relay.cut();
+    await store.discard();
+  }
 }
 
 function write(
@@ -116,4 +148,5 @@ async function assertSecondWriteRemains(store: Instance): Promise<void> {
     "second",
     "the stored value, after the handle that had lost its lock tried to replace it",
   );
+  await backend.close();
 }

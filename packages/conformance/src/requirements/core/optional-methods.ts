@@ -1,4 +1,4 @@
-/** CORE-084 to CORE-089: the optional methods of a backend. */
+/** CORE-084 to CORE-089, and CORE-124: the optional methods of a backend. */
 
 import { BackendError, type StoreBackend } from "@engenho/sdk";
 import {
@@ -20,11 +20,13 @@ import {
   askWhatRestoreKeeps,
   scenario,
   validateManifests,
+  validateSnapshot,
   verifyAll,
   verifyStored,
 } from "../../scenarios/index.ts";
 import { notApplicable } from "../../scenarios/not-applicable.ts";
 import { coreMust, coreShould } from "../chapters.ts";
+import { supportsRestore } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
 import { malformedManifests } from "./malformed-manifests.ts";
 
@@ -77,6 +79,14 @@ export const optionalMethodRequirements: readonly Requirement[] = [
     why: "The preview of a restore calls it before the user has agreed to anything.",
     fix: "Only read in a Driver's `mustKeep`, and choose from its candidates.",
     check: scenario(applyAll(), askWhatRestoreKeeps(), verifyAll(), verifyStored()),
+  }),
+  coreMust({
+    id: "CORE-124",
+    title: "If a backend has `validateRestore`, it accepts a valid snapshot and changes nothing.",
+    why: "`engenho restore --dry-run` calls it on the store that the user has not yet agreed to replace.",
+    fix: "A Driver's `check` runs for each entry of the snapshot, and must not write.",
+    appliesTo: supportsRestore,
+    check: scenario(applyAll(), validateSnapshot(), verifyAll(), verifyStored()),
   }),
 ];
 

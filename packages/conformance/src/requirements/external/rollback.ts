@@ -1,7 +1,7 @@
-/** EXT-018: the system goes back to an earlier state under an open handle. */
+/** EXT-018 and EXT-021: the system goes back to an earlier state under an open handle. */
 
 import { BackendError, type StoreBackend } from "@engenho/sdk";
-import { rejection } from "../../checkers/assertions.ts";
+import { fail, rejection } from "../../checkers/assertions.ts";
 import { applyNamed } from "../../fixtures/apply-manifests.ts";
 import { fixturesOf } from "../../fixtures/fixtures.ts";
 import type { CheckContext, Instance } from "../../runner/check-context.ts";
@@ -17,9 +17,16 @@ import { throughRelay } from "../../scenarios/index.ts";
 import { notApplicable } from "../../scenarios/not-applicable.ts";
 import { wait } from "../../scenarios/pause.ts";
 import { allOf } from "../applicability.ts";
-import { externalMust } from "../chapters.ts";
+import { externalMust, externalShould } from "../chapters.ts";
 import { canDisconnect, declares, hasHook } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
+
+const canRollBack = allOf(
+  declares("sharing", "shared"),
+  canDisconnect,
+  hasHook("crash"),
+  hasHook("reopen"),
+);
 
 export const rollbackRequirements: readonly Requirement[] = [
   externalMust({
@@ -28,37 +35,48 @@ export const rollbackRequirements: readonly Requirement[] = [
       "If the system goes back to an earlier state while a handle is disconnected, the handle shows that state after it reconnects, or fails.",
     why: "After a restore from a backup or a failover, a handle would go on serving resources that no longer exist, and ignore new changes.",
     fix: 'In `changes`, yield a `{ type: "gap" }` event if the system\'s position is lower than `from`.',
-    appliesTo: allOf(
-      declares("sharing", "shared"),
-      canDisconnect,
-      hasHook("crash"),
-      hasHook("reopen"),
-    ),
+    appliesTo: canRollBack,
     handles: 4,
-    check: throughRelay(rollbacksAreNoticed),
+    check: throughRelay((context) => rollbacksAreNoticed(context, { lost: 24, later: 0 })),
+  }),
+  externalShould({
+    id: "EXT-021",
+    title:
+      "A handle also notices a rollback if other clients' writes have taken the system past the handle's position before it reconnects.",
+    why: "After a failover to a replica that lagged, new writes reuse the lost positions within moments.",
+    fix: "Give each record of the log a random id. With `withPolling`, return `commitId` and `previousCommitId`. In `changes`, yield a gap with `isOtherHistory` if the record at `from` is not the one that you yielded.",
+    appliesTo: canRollBack,
+    handles: 4,
+    check: throughRelay((context) => rollbacksAreNoticed(context, { lost: 2, later: 6 })),
   }),
 ];
 
 const keptNames = "kept-1, kept-2";
 
-/** More than the check writes afterwards. Once the position has caught up, few systems can tell. */
-const lostWrites = 24;
+/** How many resources are created before the rollback, and after it. */
+interface Writes {
+  readonly lost: number;
+  readonly later: number;
+}
 
 /** How long a handle may show the lost writes before the check asks whether it can know better. */
 const probeAfterMs = 2_000;
 
-async function rollbacksAreNoticed(context: CheckContext): Promise<void> {
+async function rollbacksAreNoticed(context: CheckContext, writes: Writes): Promise<void> {
   const store = await context.openAnother();
   const { backend } = store;
   for (const name of keptNames.split(", ")) await applyNamed(backend, name);
   const image = await store.left("crash");
   await backend.delete(fixturesOf(backend).ref("kept-2"));
-  for (let i = 0; i < lostWrites; i++) await applyNamed(backend, `lost-${i}`);
+  for (let i = 0; i < writes.lost; i++) await applyNamed(backend, `lost-${i}`);
 
+  const laterNames = Array.from({ length: writes.later }, (_, i) => `later-${i}`);
+  const expected = [keptNames, ...laterNames].join(", ");
   const reconnect = await store.disconnect?.();
   let other: StoreBackend | undefined;
   try {
     other = await rollBack(store, image);
+    if (other !== undefined) for (const name of laterNames) await applyNamed(other, name);
   } finally {
     await reconnect?.();
   }
@@ -74,7 +92,12 @@ async function rollbacksAreNoticed(context: CheckContext): Promise<void> {
   const start = performance.now();
   for (let probeAt = probeAfterMs; ; await wait(100)) {
     const shown = await namesOrError(backend);
-    if (shown === keptNames || backend.diagnostics().state === "failed") return;
+    if (shown === expected || backend.diagnostics().state === "failed") return;
+    const isMixed = shown.includes("lost-0") && shown.includes("later-");
+    if (isMixed && backend.capabilities.reads === "linearizable")
+      fail(
+        `after a rollback and new writes, a list mixes the lost state with the new one: ${shown}`,
+      );
     noteProgress();
     const elapsedMs = performance.now() - start;
     if (!reachesSystem && elapsedMs > probeAt) {
@@ -85,7 +108,7 @@ async function rollbacksAreNoticed(context: CheckContext): Promise<void> {
       notApplicable(context, "after the rollback, the first handle no longer reaches the system");
     if (reachesSystem && elapsedMs > limitMs)
       hitLimit(
-        `${formatDuration(limitMs)} after the system went back to a state with only ${keptNames}, a list gives ${shown.slice(0, 120)}`,
+        `${formatDuration(limitMs)} after the system went back to a state with only ${expected}, a list gives ${shown.slice(0, 120)}`,
         limitMs,
       );
   }

@@ -6,7 +6,7 @@ import type { CheckContext } from "../../runner/check-context.ts";
 import { isQuickMode } from "../../runner/check-settings.ts";
 import { withOwnStores } from "../../runner/own-stores.ts";
 import { awaitedLater, wait } from "../../scenarios/pause.ts";
-import { catchUp, replace } from "../../sweep/calls.ts";
+import { catchUp, repeatsWrites, replace } from "../../sweep/calls.ts";
 import { inLanes } from "../../sweep/lanes.ts";
 import { type Wear, wearOut } from "../../sweep/sweep.ts";
 import type { TrackedStore } from "../../sweep/tracked-store.ts";
@@ -50,7 +50,8 @@ const fewRounds = 12;
 
 function wearOf(context: CheckContext): readonly Wear[] {
   if (isQuickMode(context.lives)) return [{ call: replace, rounds: 3 }];
-  return [...readsOf(context), ...writesOf(context)].map((call) => ({
+  const writes = writesOf(context).filter((call) => !repeatsWrites(call, context.capabilities));
+  return [...readsOf(context), ...writes].map((call) => ({
     call,
     rounds: context.full || call === replace || call === catchUp ? manyRounds : fewRounds,
   }));

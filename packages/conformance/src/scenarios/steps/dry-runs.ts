@@ -7,6 +7,7 @@ import { assert } from "../../checkers/assertions.ts";
 import { describeEntry } from "../bodies.ts";
 import { describeReference } from "../references.ts";
 import { type Step, step } from "../step.ts";
+import { buildSnapshot } from "./snapshots.ts";
 
 /** Validates a create, a replace and a recreate. */
 export function validateManifests(): Step {
@@ -26,6 +27,22 @@ export function validateManifests(): Step {
       const what = `validate ${describeEntry(entry)}`;
       await scenario.awaitCall(what, backend.validate(entry.as, entry.body));
     }
+  });
+}
+
+/** Validates a snapshot that would create, replace and remove resources. */
+export function validateSnapshot(): Step {
+  return step(async (scenario, random) => {
+    const { backend } = scenario;
+    if (backend.validateRestore === undefined)
+      return scenario.skipStep("a validateRestore() method");
+    const { bytes, text } = buildSnapshot(scenario, random, 3);
+    scenario.record(`call validateRestore() with ${text}`);
+    const warnings = await scenario.awaitLongCall(
+      "validateRestore",
+      backend.validateRestore(bytes),
+    );
+    assert(Array.isArray(warnings), "validateRestore did not return a list of warnings");
   });
 }
 

@@ -11,6 +11,8 @@ import type { Api, Server } from "./server.ts";
 export interface Connection {
   send(name: keyof Api, args: readonly unknown[]): Promise<unknown>;
   readonly isClosed: boolean;
+  /** Over TCP: whether only a part of the latest reply has arrived. */
+  isInReply?: boolean;
   close(): void;
 }
 
@@ -26,6 +28,7 @@ export function apiOf(send: Connection["send"]): Api {
     commit: method("commit"),
     readLog: method("readLog"),
     lock: method("lock"),
+    restarts: method("restarts"),
   };
 }
 
@@ -106,8 +109,14 @@ export function connectOverTcp({ host, port }: TcpEndpoint): Connection {
   const socket = connect({ host, port, noDelay: true });
   pending.closed.signal.addEventListener("abort", () => socket.destroy());
   socket.on("close", () => pending.closed.abort());
-  readMessages(socket, (reply) => pending.resolve(reply as Reply));
-  return pending.connection((request) => writeMessage(socket, request));
+  const connection = pending.connection((request) => writeMessage(socket, request));
+  // This fires for each `read` of a header or a body.
+  socket.on("data", () => (connection.isInReply = true));
+  readMessages(socket, (reply) => {
+    connection.isInReply = false;
+    pending.resolve(reply as Reply);
+  });
+  return connection;
 }
 
 /** Accepts connections on loopback. The listener does not keep the process alive. */

@@ -38,6 +38,8 @@ export interface Parts {
   commit(transaction: Transaction): ReturnType<Api["commit"]>;
   /** Whether the records cannot bring a reader from `from` to the head. */
   hasGap(from: number, tail: LogTail): boolean;
+  /** Whether a record follows another one than the last that the handle has seen. */
+  isOtherHistory(record: LogRecord): boolean;
   follow(from: number, signal: AbortSignal): AsyncIterable<FeedEvent>;
   sync(): Promise<number>;
   close(): void;
@@ -60,6 +62,7 @@ export interface Handle {
 export function correctParts(handle: Handle): Parts {
   const { store, prefix, api, parts } = handle;
   let current: Connection | undefined;
+  let last: LogRecord | undefined;
   return {
     keyOf: ({ kind, namespace = "", name }) =>
       prefix + [kind, namespace, name].map(encodeURIComponent).join("/"),
@@ -84,6 +87,8 @@ export function correctParts(handle: Handle): Parts {
     },
     commit: (transaction) => api.commit(transaction),
     hasGap: (from, { records }) => records[0]?.position !== from + 1,
+    isOtherHistory: ({ position, previousId }) =>
+      last?.position === position - 1 && previousId !== undefined && previousId !== last.id,
     async *follow(from, signal) {
       const connection = handle.connect();
       const stop = (): void => connection.close();
@@ -95,6 +100,10 @@ export function correctParts(handle: Handle): Parts {
           // Without records, asking again would get the same answer at once.
           if (tail.records.length === 0) position = tail.head;
           for (const record of tail.records) {
+            const isOtherHistory = parts.isOtherHistory(record);
+            last = record;
+            if (isOtherHistory)
+              yield { type: "gap", reason: "the log was rewritten", isOtherHistory };
             position = record.position;
             yield eventOf(record);
           }
@@ -109,7 +118,7 @@ export function correctParts(handle: Handle): Parts {
   };
 }
 
-function eventOf({ position, deletes, puts }: LogRecord): FeedEvent {
+export function eventOf({ position, deletes, puts }: LogRecord): FeedEvent & { type: "changes" } {
   const changes = [
     ...deletes.map((ref): StoreChange => ({ type: "remove", ref })),
     ...puts.map((row): StoreChange => ({ type: "put", entry: entryOf(row) })),

@@ -28,6 +28,10 @@ export interface Transaction {
 }
 
 export interface LogRecord {
+  /** Unlike a position, it is not used again after a rollback. */
+  readonly id: number;
+  /** The id of the record before it, unless that was already discarded. */
+  readonly previousId: number | undefined;
   readonly position: number;
   readonly deletes: readonly ResourceRef[];
   readonly puts: readonly StoredRow[];
@@ -52,6 +56,8 @@ export interface Api {
   readLog(store: string, from: number): Promise<LogTail>;
   /** Takes the store's lock until the session ends. Returns false if another session has it. */
   lock(store: string): Promise<boolean>;
+  /** Returns how often the server has restarted. */
+  restarts(): Promise<number>;
 }
 
 export function revisionOf({ position }: Pick<StoredRow, "position">): Revision {
@@ -61,6 +67,8 @@ export function revisionOf({ position }: Pick<StoredRow, "position">): Revision 
 export class Server {
   readonly rows: Map<string, StoredRow> = new Map();
   readonly logs: Map<string, LogTail> = new Map();
+  restarts = 0;
+  #commits = 0;
   readonly #locks = new Map<string, AbortSignal>();
   readonly #waiting = new Map<string, PromiseWithResolvers<void>>();
 
@@ -79,6 +87,7 @@ export class Server {
         const { head, records } = this.logOf(store);
         return { head, records: records.filter(({ position }) => position > from) };
       },
+      restarts: async () => this.restarts,
       lock: async (store) => {
         if (this.#locks.get(store)?.aborted === false) return false;
         this.#locks.set(store, ended);
@@ -132,7 +141,13 @@ export class Server {
       .flatMap((key) => this.rows.get(key) ?? []);
     for (const { key } of deleted) this.rows.delete(key);
     for (const row of puts) this.rows.set(row.key, row);
-    const record = { position, puts, deletes: deleted.map(({ ref }) => ref) };
+    const record = {
+      id: ++this.#commits,
+      previousId: records.at(-1)?.id,
+      position,
+      puts,
+      deletes: deleted.map(({ ref }) => ref),
+    };
     this.setLog(store, { head: position, records: [...records, record] });
     return position;
   }

@@ -10,6 +10,7 @@ import {
 } from "@engenho/sdk";
 import type { StoreContext, Subject } from "../../../index.ts";
 import { runOutsideScopes } from "../../../runner/leaks/requirement-scope.ts";
+import { wait } from "../../../scenarios/pause.ts";
 import type { Reached } from "../../mutant.ts";
 import { bodyLimit } from "../body-limit.ts";
 import { apiOf, type Connection, connectInProcess, connectOverTcp, listen } from "./connection.ts";
@@ -32,6 +33,8 @@ export interface RemoteOptions {
   readonly defaultNamespace?: string;
   /** The SDK's option of that name. A short one makes a stream that stalls quick to find. */
   readonly feedTimeoutMs?: number;
+  /** Opens a backend on the handle in another way than with the plain driver. */
+  readonly backendOf?: (handle: Handle) => Promise<StoreBackend>;
 }
 
 /** The remote subject with a bug in its driver. */
@@ -52,6 +55,7 @@ export function remoteSubject(
     hasSync = true,
     feedTimeoutMs = 10_000,
     defaultNamespace,
+    backendOf,
   }: RemoteOptions = {},
   bug: RemoteBug = () => ({}),
   reached: Reached = () => {},
@@ -85,6 +89,7 @@ export function remoteSubject(
     };
     const inner = correctParts(handle);
     Object.assign(parts, inner, bug(inner, handle, reached));
+    if (backendOf !== undefined) return await backendOf(handle);
     if (isExclusive) await parts.lock();
     const sharing = isExclusive ? "exclusive" : "shared";
     const capabilities = { ...bodyLimit, durability: "process", sharing } as const;
@@ -132,6 +137,12 @@ export function remoteSubject(
       }
       server.setLog(storeOf(survivor), server.logOf(storeOf(context)));
       return open(survivor);
+    },
+    async restart(context) {
+      const reconnect = await disconnect(context);
+      server.restarts++;
+      await wait(50);
+      await reconnect?.();
     },
     async compact(context) {
       const store = storeOf(context);

@@ -1,0 +1,163 @@
+/** CORE-123: the four methods of an ObjectStore, called directly. */
+
+import { BackendError } from "@engenho/sdk";
+import type { ObjectStore } from "@engenho/sdk/object-store";
+import { assert, assertBytes, assertEqual, fail, show } from "../../checkers/assertions.ts";
+import { retryUntilRecovered } from "../../checkers/outages.ts";
+import type { CheckContext } from "../../runner/check-context.ts";
+import { isQuickMode } from "../../runner/check-settings.ts";
+import { noteProgress } from "../../runner/leaks/requirement-scope.ts";
+import { mapConcurrently } from "../../runner/map-concurrently.ts";
+import { notApplicable } from "../../scenarios/not-applicable.ts";
+import { Random } from "../../scenarios/random.ts";
+import { coreMust } from "../chapters.ts";
+import { declares } from "../conditions.ts";
+import type { Requirement } from "../requirement.ts";
+
+export const objectStoreRequirements: readonly Requirement[] = [
+  coreMust({
+    id: "CORE-123",
+    title:
+      "The `ObjectStore` under `createObjectStoreBackend` behaves like a sorted map whose `create` never replaces, also with several pages of keys and of removed keys.",
+    why: "A store has more than one page of keys only now and then, and a key that is not listed is a lost write.",
+    fix: "Add the store's prefix to `after`, and remove it from the keys. Continue past an empty page if the system says that more follow. Split a `remove` into batches that the system accepts.",
+    appliesTo: declares("sharing", "shared"),
+    check: objectsBehaveLikeMap,
+  }),
+];
+
+/** The key of the SDK's hook. A registered symbol also works across copies of the SDK. */
+const objectsKey = Symbol.for("engenho.backend.objectStore");
+
+/** These keys sort before the log, so that polls skip them. `objectStoreTesting` removes them. */
+const prefix = "0-test.";
+
+/** More than two pages of most systems. */
+const manyKeys = 2_100;
+const keysPerRemove = 1_000;
+const concurrency = 8;
+
+async function objectsBehaveLikeMap(context: CheckContext): Promise<void> {
+  const inner = Reflect.get(context.backend, objectsKey) as ObjectStore | undefined;
+  if (inner === undefined)
+    notApplicable(context, "the backend does not come from createObjectStoreBackend");
+  const objects = new Objects(inner);
+  const random = new Random(context.seed);
+  await bytesAreKept(objects, random, inner.maxObjectBytes ?? Infinity);
+  await oneCreateWins(objects, random);
+  await pagesAreComplete(objects, isQuickMode(context.lives) ? 40 : manyKeys);
+}
+
+async function bytesAreKept(objects: Objects, random: Random, maxBytes: number): Promise<void> {
+  for (const size of [1, 1_000, Math.min(maxBytes, 300_000)]) {
+    const key = `${prefix}size-${size}.`.padEnd(80, "z");
+    // A view, because a driver that sends `bytes.buffer` would store its surroundings too.
+    const bytes = random.bytes(size + 2).subarray(1, size + 1);
+    await objects.assertContent(key, undefined, "before its create");
+    await objects.create(key, bytes);
+    await objects.assertContent(key, bytes, "after its create");
+    await objects.assertContent(key.slice(0, -1), undefined, "while only a longer key exists");
+    const isReplaced = await objects.create(key, random.bytes(8));
+    assertEqual(isReplaced, false, `create("${key}") of an existing key`);
+    await objects.assertContent(key, bytes, "after a second create");
+    await objects.remove([`${prefix}missing`, key]);
+    await objects.assertContent(key, undefined, "after a remove of a missing key and this one");
+  }
+}
+
+async function oneCreateWins(objects: Objects, random: Random): Promise<void> {
+  const key = `${prefix}contested`;
+  for (let round = 0; round < 3; round++) {
+    const contents = Array.from({ length: 4 }, () => random.bytes(64));
+    const results = await Promise.all(contents.map((bytes) => objects.create(key, bytes)));
+    // Even the winner gets false if its request was sent twice.
+    const [winner, second] = contents.filter((_, index) => results[index]);
+    assert(second === undefined, `two concurrent calls of create("${key}") both returned true`);
+    if (winner !== undefined) await objects.assertContent(key, winner, "after concurrent creates");
+    await objects.remove([key]);
+  }
+}
+
+async function pagesAreComplete(objects: Objects, length: number): Promise<void> {
+  const keys = Array.from({ length }, (_, index) => `${prefix}${10_000 + index}`);
+  await mapConcurrently(keys, concurrency, (key) => objects.create(key, Uint8Array.of(1)));
+  const middle = keys[length >> 1] ?? "";
+  try {
+    for (const after of ["", middle, `${middle}.missing`])
+      await objects.assertListed(after, keys, `with ${length} keys`);
+
+    // Some systems count removed keys towards a page, which can then be empty.
+    const removed = keys.splice(1, length - 10);
+    await objects.remove(removed);
+    for (const after of ["", keys[0] ?? "", middle])
+      await objects.assertListed(after, keys, `after a remove of ${removed.length} adjacent keys`);
+  } finally {
+    // If `list` is wrong, the subject's clean-up cannot find them.
+    await objects.remove(keys);
+  }
+  await objects.assertListed("", [], "after a remove of all keys");
+}
+
+/** Calls an ObjectStore as the SDK does: it repeats a call after an error, such as throttling. */
+class Objects {
+  readonly #inner: ObjectStore;
+
+  constructor(inner: ObjectStore) {
+    this.#inner = inner;
+  }
+
+  create(key: string, bytes: Uint8Array): Promise<boolean> {
+    return send(`create("${key}")`, (signal) => this.#inner.create(key, bytes, signal));
+  }
+
+  async remove(keys: readonly string[]): Promise<void> {
+    for (let start = 0; start < keys.length; start += keysPerRemove) {
+      const some = keys.slice(start, start + keysPerRemove);
+      await send(`remove() of ${some.length} keys`, (signal) => this.#inner.remove(some, signal));
+    }
+  }
+
+  async assertContent(key: string, expected: Uint8Array | undefined, when: string): Promise<void> {
+    const what = `get("${key}") ${when}`;
+    const found = await send(what, (signal) => this.#inner.get(key, signal));
+    if (found === undefined || expected === undefined) assertEqual(found, expected, what);
+    else assertBytes(found, expected, what);
+  }
+
+  /** Follows the pages from `start`, and compares each with the sorted keys that exist. */
+  async assertListed(start: string, existing: readonly string[], when: string): Promise<void> {
+    for (let next: string | undefined = start; next !== undefined;)
+      next = await this.#assertPage(next, existing, when);
+  }
+
+  /** Returns the key to continue after, if more follow. */
+  async #assertPage(
+    after: string,
+    existing: readonly string[],
+    when: string,
+  ): Promise<string | undefined> {
+    const call = `${when}, list("${after}")`;
+    const { keys, more = false } = await send(call, (signal) => this.#inner.list(after, signal));
+    const what = `${call} returned ${keys.length} keys and more: ${more}`;
+    const found = new Set(keys.filter((key) => key > after));
+    const last = more ? [...found].toSorted().at(-1) : undefined;
+    if (more && last === undefined)
+      fail(`${what}, but no key that sorts after its argument; the first is ${show(keys[0])}`);
+    const due = new Set(existing.filter((key) => key > after && key <= (last ?? key)));
+    const missing = [...due].find((key) => !found.has(key));
+    assert(missing === undefined, `${what}, but not "${missing}", which exists`);
+    const extra = [...found].find((key) => key.startsWith(prefix) && !due.has(key));
+    assert(extra === undefined, `${what}, including "${extra}", which does not exist`);
+    return last;
+  }
+}
+
+async function send<T>(what: string, call: (signal: AbortSignal) => Promise<T>): Promise<T> {
+  const result = await retryUntilRecovered(
+    `${what} did not succeed`,
+    () => call(new AbortController().signal),
+    (error) => !BackendError.is(error) || error.retryable,
+  );
+  noteProgress();
+  return result;
+}
