@@ -7,11 +7,15 @@ packages:
   - tools/docs
   - tools/toolchain
 
+# The suite and the backends test each other, so their development dependencies form cycles.
+ignoreWorkspaceCycles: true
+
 # npm installs the root's devDependencies during every install by git URL. So most development tools belong to tools/toolchain, and are
 # linked into the root from there.
 publicHoistPattern:
   - "@arethetypeswrong/cli"
   - "@changesets/cli"
+  - "@vitest/coverage-v8"
   - knip
   - oxc-parser
   - oxfmt
@@ -36,6 +40,7 @@ catalog:
   "@types/node": 24.19.2
   "@types/pg": 8.23.1
   "@types/ws": 8.18.1
+  "@vitest/coverage-v8": 5.1.1
   ajv: 8.17.1
   axe-core: 4.14.1
   cbor-x: ~1.6.9
@@ -63,6 +68,7 @@ catalog:
   publint: 0.3.25
   re2js: ^2.10.0
   redos-detector: 6.1.4
+  rolldown: 1.2.19
   tsx: ^4.23.15
   typedoc: 0.28.20
   typescript: 7.0.2

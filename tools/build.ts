@@ -1,9 +1,19 @@
-/** Builds every package from scratch, so that no stale file is published. */
+/**
+ * Builds every published package from scratch, so that no stale file is published. The compiler
+ * writes the declarations, and the bundler the JavaScript.
+ */
 
-import { spawnSync } from "node:child_process";
-import { globSync, rmSync } from "node:fs";
-import { withoutShell } from "./run/without-shell.mjs";
+import { rmSync } from "node:fs";
+import { join } from "node:path";
+import { bundlePackage } from "./bundle/bundle-package.mjs";
+import { publishedPackages } from "./workspace/published-packages.ts";
+import { runOrThrow } from "./workspace/run-or-throw.ts";
 
-for (const directory of globSync("packages/*/dist")) rmSync(directory, { recursive: true });
-const [file = "", ...args] = withoutShell(["tsc", "-b"]);
-process.exitCode = spawnSync(file, args, { stdio: "inherit" }).status ?? 1;
+const repository = join(import.meta.dirname, "..");
+const directories = publishedPackages(repository).map(({ directory }) => directory);
+
+for (const directory of directories) {
+  rmSync(join(directory, "dist"), { recursive: true, force: true });
+  await bundlePackage(directory);
+}
+await runOrThrow("tsc", ["--build", ...directories], repository);

@@ -33,6 +33,12 @@ test("the SDK runs as it is", async () => {
   expect(await runBundled(program)).toBe("1\n");
 });
 
+test("the SDK's main entry bundles for a browser, without warnings", async () => {
+  const stdin = { contents: 'export * from "@engenho/sdk";', resolveDir: import.meta.dirname };
+  const { warnings } = await build({ stdin, bundle: true, format: "esm", write: false });
+  expect(warnings).toEqual([]);
+});
+
 test("backend-raft runs with the banner from its page", async () => {
   const page = await readFile(join(import.meta.dirname, "../../docs/backends/etcd.md"), "utf8");
   const [, banner] = /^(import \{ createRequire .*)$/m.exec(page) ?? [];

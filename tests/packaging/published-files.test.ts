@@ -1,7 +1,5 @@
 /** Each tarball holds everything that its exports need, and nothing else. */
 
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { describe, expect, inject, test } from "vitest";
 import { publishedFiles } from "./published-files.ts";
 
@@ -26,16 +24,13 @@ describe.each(inject("packedPackages"))("$name", ({ contents }) => {
   test("has no built module that no export leads to", () => {
     const modules = files.filter((path) => /^dist\/.*\.js$/.test(path));
     expect(modules).not.toEqual([]);
-    // A file of types compiles to an empty module, which nothing imports.
-    const hasCode = (path: string) =>
-      !/^(?:\/\*.*?\*\/\n)?export \{\};\n\/\//s.test(readFileSync(join(contents, path), "utf8"));
-    expect(modules.filter((path) => !reachable.has(path) && hasCode(path))).toEqual([]);
+    expect(modules.filter((path) => !reachable.has(path))).toEqual([]);
   });
 
-  test("has the types of every built module", () => {
-    const modules = files.filter((path) => /^dist\/.*\.js$/.test(path));
-    const untyped = modules.filter((path) => !files.includes(path.replace(/\.js$/, ".d.ts")));
-    expect(untyped).toEqual([]);
+  test("is bundled, because each file slows the start of a command", () => {
+    const built = files.filter((path) => /^dist\/.*\.js$/.test(path));
+    const sources = files.filter((path) => path.startsWith("src/"));
+    expect(built.length).toBeLessThan(sources.length / 3);
   });
 
   test("has every source that its source maps name", () => {

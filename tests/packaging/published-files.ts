@@ -72,10 +72,10 @@ function reachableModules(
 
 /** The worker and child-process scripts that a module locates relative to its own URL. */
 function scriptsOf(text: string): readonly string[] {
-  return [...text.matchAll(/new URL\(([^;]*?),\s*import\.meta\.url/g)].flatMap(
-    ([, expression = ""]) =>
-      [...expression.matchAll(/"([^"]+\.js)"/g)].map(([, path = ""]) => path),
-  );
+  if (!text.includes("import.meta")) return [];
+  // The extension may be computed.
+  const paths = text.matchAll(/["`](\.\.?\/[\w./-]+?)(?:\.js"|\$\{)/g);
+  return [...paths].map(([, path]) => `${path}.js`);
 }
 
 /** Maps a declaration or source path to its built module: `x.d.ts`, `x.ts` → `x.js`. */

@@ -16,25 +16,25 @@ import {
   writeFileSync,
 } from "node:fs";
 import { dirname, join, posix, resolve } from "node:path";
-import { OWN_NODE, thisMachine } from "../run/platform.mjs";
+import { isAtLeast, OWN_NODE, thisMachine } from "../run/platform.mjs";
 import { isSupportedNode } from "./supported-node.mjs";
 
 // pnpm runs this script on every install in a checkout, where there is nothing to do.
-if (!process.env["npm_config_user_agent"]?.startsWith("pnpm/")) prepare();
+if (!process.env["npm_config_user_agent"]?.startsWith("pnpm/")) await prepare();
 
-function prepare() {
+async function prepare() {
   const names = readdirSync("packages").filter((name) => {
     const manifest = `packages/${name}/package.json`;
     return existsSync(manifest) && readJson(manifest).private !== true;
   });
   rmSync("dist", { recursive: true, force: true });
-  compile(names);
+  await compile(names);
   for (const name of names) addPackage(name);
   if (!isSupportedNode() && thisMachine().platform === "linux-x64") addNode();
 }
 
 /** @param {string[]} names */
-function compile(names) {
+async function compile(names) {
   rmSync("node_modules/@engenho", { recursive: true, force: true });
   mkdirSync("node_modules/@engenho");
   for (const name of names) {
@@ -45,7 +45,14 @@ function compile(names) {
     readJson("node_modules/typescript/package.json").bin.tsc,
   );
   const projects = names.map((name) => `packages/${name}`);
-  execFileSync(process.execPath, [tsc, "--build", "--noCheck", ...projects], { stdio: "inherit" });
+  // Where the bundler does not run, the compiler writes the JavaScript too. It only starts slower.
+  const { version } = process;
+  const canBundle = isAtLeast(version, version.startsWith("v20.") ? "20.19" : "22.12");
+  const options = ["--build", "--noCheck", "--emitDeclarationOnly", String(canBundle)];
+  execFileSync(process.execPath, [tsc, ...options, ...projects], { stdio: "inherit" });
+  if (!canBundle) return;
+  const { bundlePackage } = await import("../bundle/bundle-package.mjs");
+  for (const project of projects) await bundlePackage(project);
 }
 
 /**

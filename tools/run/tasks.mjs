@@ -55,6 +55,21 @@ const SPEC = ["node", "--conditions=@engenho/source", "tools/spec/main.ts"];
  */
 const lessCollecting = { GOGC: "400" };
 
+/** @type {Step} */
+const types = { name: "types", command: ["tsc", "-b"], environment: lessCollecting };
+
+/**
+ * @param {readonly string[]} passedArguments
+ * @returns {Step}
+ */
+function lint(passedArguments) {
+  return {
+    name: "lint",
+    command: ["oxlint", "--deny-warnings", "--no-error-on-unmatched-pattern", ...passedArguments],
+    environment: lessCollecting,
+  };
+}
+
 /**
  * The static checks, slowest first.
  * @param {readonly string[]} paths Limits the two slow checks, lint and doc comments, to these
@@ -63,12 +78,8 @@ const lessCollecting = { GOGC: "400" };
  */
 function checks(paths = []) {
   return [
-    { name: "types", command: ["tsc", "-b"], environment: lessCollecting },
-    {
-      name: "lint",
-      command: ["oxlint", "--deny-warnings", "--no-error-on-unmatched-pattern", ...paths],
-      environment: lessCollecting,
-    },
+    types,
+    lint(paths),
     {
       name: "doc comments and links",
       command: ["node", "tools/docs/main.ts", "--check", ...paths],
@@ -173,6 +184,10 @@ export const tasks = {
     ],
   ],
   check: (passedArguments) => [checks(passedArguments)],
+  build: () => [[build]],
+  typecheck: () => [[types]],
+  lint: (passedArguments) => [[lint(passedArguments)]],
+  format: (passedArguments) => [[{ name: "format", command: ["oxfmt", ...passedArguments] }]],
   "rust-vectors": () => [
     [
       {
@@ -189,6 +204,7 @@ export const tasks = {
   faults: (passedArguments) => [[faults(passedArguments)]],
   engenho: (passedArguments) => [[engenho(passedArguments)]],
   bench: (passedArguments) => [
+    [build],
     [bench(passedArguments)],
     passedArguments.includes("--write")
       ? [{ name: "format", command: ["oxfmt", "bench/results.md"] }]
@@ -244,5 +260,5 @@ export const tasks = {
  */
 export function needsOf(task) {
   if (task === "start" || task === "engenho") return { node: OLDEST_FOR_USERS, tools: false };
-  return { node: task === "pack" ? OLDEST_FOR_USERS : "24.0", tools: true };
+  return { node: task === "pack" || task === "build" ? OLDEST_FOR_USERS : "24.0", tools: true };
 }

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { etcd, freePorts, openWorkspace, serverForTests } from "@engenho/testbed";
-import { buildCommand, command } from "../face/built-command.ts";
+import { command } from "../face/built-command.ts";
 import { makeDirectory } from "../fs/directories.ts";
 
 export const realEtcd = await serverForTests(etcd);
@@ -25,7 +25,6 @@ export interface ServerKind {
 export const face: ServerKind = {
   name: "etcd face, journaled directory",
   async start() {
-    await buildCommand();
     const [port = 0] = await freePorts(1);
     const address = `dir:${join(makeDirectory(), "store")}?journal=true`;
     const args = [command, "serve", address, "--protocol", "etcd", "--port", `${port}`];

@@ -3,18 +3,7 @@
  * types.
  */
 
-import { execFile } from "node:child_process";
 import { join } from "node:path";
-import { promisify } from "node:util";
 
-const root = join(import.meta.dirname, "../../..");
-
-/** The entry point of `engenho`. It exists after {@link buildCommand}. */
-export const command = join(root, "packages/cli/dist/bin.js");
-
-let built: Promise<unknown> | undefined;
-
-export function buildCommand(): Promise<unknown> {
-  const tsc = join(root, "node_modules/.bin/tsc");
-  return (built ??= promisify(execFile)(tsc, ["-b", "packages/cli"], { cwd: root }));
-}
+/** The entry point of `engenho`. `npm run bench` builds it first. */
+export const command = join(import.meta.dirname, "../../../packages/cli/dist/bin.js");

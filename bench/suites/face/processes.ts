@@ -19,7 +19,7 @@ import {
   startControlPlane,
 } from "@engenho/testbed";
 import type { BenchCase, Contestant } from "../../src/bench-case.ts";
-import { buildCommand, command } from "./built-command.ts";
+import { command } from "./built-command.ts";
 
 const server = await serverForTests(kubeApiserver);
 const storage = await serverForTests(etcd);
@@ -49,7 +49,6 @@ function usageOf(processDirectories: readonly string[]): Usage {
 }
 
 async function startFace(): Promise<Usage> {
-  await buildCommand();
   const directory = await mkdtemp(join(tmpdir(), "engenho-bench-"));
   const [port] = await freePorts(1);
   const args = [command, "serve", "memory:", "--port", String(port)];
@@ -130,7 +129,6 @@ function applier(name: string, argsFor: (file: string) => readonly string[]): Co
   return {
     name,
     async open(operations) {
-      await buildCommand();
       const directory = await mkdtemp(join(tmpdir(), "engenho-bench-"));
       const file = join(directory, "all.yaml");
       const manifests = Array.from(

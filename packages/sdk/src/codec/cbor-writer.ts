@@ -2,7 +2,8 @@
  * Writes deterministic CBOR (RFC 8949 §4.2.1). Uses cbor-x for everything except long byte strings.
  */
 
-import { Encoder } from "cbor-x";
+// The main entry would also load a native addon, which only the decoder uses.
+import { Encoder } from "cbor-x/encode";
 import type { Steps } from "./steps.ts";
 
 // The output is deterministic only if object keys are inserted in the order of their encoded bytes,

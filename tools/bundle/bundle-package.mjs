@@ -1,0 +1,138 @@
+/**
+ * Writes a package's JavaScript as a few files, because Node spends most of a short command on
+ * finding and loading modules. Other packages stay imports, so that all share one SDK. Plain
+ * JavaScript, because an install by git URL runs it on Node 20.
+ */
+
+import { readdirSync, readFileSync, realpathSync } from "node:fs";
+import { isAbsolute, join, posix, relative, sep } from "node:path";
+import { build } from "rolldown";
+import { transformSync } from "rolldown/utils";
+import { locatedModules } from "./located-modules.mjs";
+
+/**
+ * Exports, commands and workers get the same path in `dist` that they have in `src`. A module that
+ * uses `import.meta` stays in its directory. Other shared code goes to `dist/chunks`.
+ * @param {string} path The package's directory.
+ */
+export async function bundlePackage(path) {
+  const directory = realpathSync(path);
+  await build({
+    cwd: directory,
+    // With "node", the bundler's helpers would import Node, which the SDK's main entry must not.
+    platform: "neutral",
+    external: (specifier) =>
+      !specifier.startsWith(".") && !isAbsolute(specifier) && !isHelper(specifier),
+    // Node 22 has no `await using`.
+    transform: { target: "es2024" },
+    preserveEntrySignatures: "strict",
+    plugins: [entries(directory)],
+    output: {
+      dir: join(directory, "dist"),
+      minify: false,
+      minifyInternalExports: false,
+      sourcemap: true,
+      // The package includes `src`.
+      sourcemapExcludeSources: true,
+    },
+  });
+}
+
+/**
+ * The bundler adds these imports itself when it rewrites newer syntax.
+ * @param {string} specifier
+ */
+function isHelper(specifier) {
+  return specifier.includes("@oxc-project");
+}
+
+/**
+ * Adds the package's entries, and fails the build if a module would be missing or misplaced.
+ * @param {string} directory
+ * @returns {import("rolldown").Plugin}
+ */
+function entries(directory) {
+  const source = join(directory, "src");
+  const modules = readdirSync(source, { recursive: true, encoding: "utf8" })
+    .filter((path) => path.endsWith(".ts") && !path.endsWith(".d.ts"))
+    .map((path) => join(source, path))
+    .toSorted();
+  const { readers, targets } = locatedModules(source, modules);
+  const loadedFromOutside = new Set([...declaredEntries(directory), ...targets]);
+  const innerReaders = readers.filter((module) => !loadedFromOutside.has(module));
+  const entryName = (/** @type {string} */ module) =>
+    relative(source, module).replaceAll(sep, "/").replace(/\.ts$/, "");
+
+  return {
+    name: "entries",
+    options: (options) => ({
+      ...options,
+      input: Object.fromEntries(
+        [...loadedFromOutside].map((module) => [entryName(module), module]),
+      ),
+    }),
+    buildStart() {
+      // As entries, no two of them share a file.
+      for (const id of innerReaders) this.emitFile({ type: "chunk", id });
+    },
+    // `sideEffects: false` describes the exports. A command imports modules only to run them.
+    transform: () => ({ moduleSideEffects: true }),
+    outputOptions: (options) => ({
+      ...options,
+      chunkFileNames({ moduleIds }) {
+        const reader = readers.find((module) => moduleIds.includes(module));
+        if (reader === undefined) return "chunks/[name].js";
+        return `${entryName(reader)}.chunk.js`;
+      },
+    }),
+    generateBundle(_, bundle) {
+      const files = Object.values(bundle).filter((file) => file.type === "chunk");
+      const imported = new Set(files.flatMap((file) => [...file.imports, ...file.dynamicImports]));
+      // The entry of an inner reader only re-exports it, and nothing loads that.
+      for (const { facadeModuleId, fileName, moduleIds } of files) {
+        if (!innerReaders.includes(facadeModuleId ?? "") || imported.has(fileName)) continue;
+        if (moduleIds.length > 0) this.error(withoutEntry(facadeModuleId));
+        delete bundle[fileName];
+        delete bundle[`${fileName}.map`];
+      }
+      for (const reader of readers) {
+        const file = files.find(({ moduleIds }) => moduleIds.includes(reader));
+        if (file && posix.dirname(file.fileName) === posix.dirname(entryName(reader))) continue;
+        this.error(
+          `${reader} uses import.meta, but was moved to another directory: use it in a module of its own`,
+        );
+      }
+      const bundled = new Set(this.getModuleIds());
+      for (const module of modules) {
+        if (!bundled.has(module) && !hasOnlyTypes(module)) this.error(withoutEntry(module));
+      }
+    },
+  };
+}
+
+/**
+ * The sources of the package's exports and commands.
+ * @param {string} directory
+ * @returns {readonly string[]}
+ */
+function declaredEntries(directory) {
+  const { exports, bin = {} } = JSON.parse(readFileSync(join(directory, "package.json"), "utf8"));
+  const exported = Object.values(exports).flatMap((target) => target.default ?? []);
+  return [...exported, ...Object.values(bin)].map((built) =>
+    join(directory, built.replace(/^\.\/dist\/(.*)\.js$/, "src/$1.ts")),
+  );
+}
+
+/** @param {string | null} module */
+function withoutEntry(module) {
+  return (
+    `${module} has no entry in the build: import it, or write its path in one string, ` +
+    'such as "./name.ts", in the module that finds it through import.meta'
+  );
+}
+
+/** @param {string} module */
+function hasOnlyTypes(module) {
+  const { code } = transformSync(module, readFileSync(module, "utf8"));
+  return ["", "export {};"].includes(code.replaceAll(/\/\*.*?\*\/|\/\/[^\n]*/gs, "").trim());
+}
