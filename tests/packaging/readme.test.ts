@@ -23,6 +23,8 @@ const [inClone, ...inProject] = blocks.filter(({ language }) => ["sh", "ts"].inc
 // Only for an installation that hangs. The suite has its own limits.
 const timeout = 1_800_000;
 
+const isSoak = process.env["SOAK"] === "true";
+
 let place: string;
 let environment: NodeJS.ProcessEnv;
 
@@ -37,8 +39,12 @@ afterAll(() => rm(place, { recursive: true, force: true }));
 
 // README's `npm test` is what runs this file.
 test("npm start installs, and both backends pass every requirement", { timeout }, async () => {
-  const { code, output } = await shell(`npm start -- ${quickMode.join(" ")}`, "engenho-backends");
+  const { code, output } = await shell(
+    isSoak ? "npm start -- --no-quick" : "npm start",
+    "engenho-backends",
+  );
   expect(code, output).toBe(0);
+  expect(output.includes("quick run. For a whole one: npm start -- --no-quick")).toBe(!isSoak);
   // This is CI's only run of the whole suite on the filesystem, and a failed SHOULD does not change
   // the exit code.
   const report = await readFile(join(place, "engenho-backends/reports/conformance.json"), "utf8");

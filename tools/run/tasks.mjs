@@ -167,11 +167,13 @@ export const tasks = {
     [
       {
         name: "conformance",
+        environment: { ENGENHO_WHOLE_RUN: "npm start -- --no-quick" },
         command: [
           "node",
           "--conditions=@engenho/source",
           "packages/conformance/src/cli/bin.ts",
           ...SUBJECTS,
+          "--quick",
           "--workers",
           "auto",
           "--report",

@@ -54,11 +54,17 @@ export const conformanceCases: readonly BenchCase[] = [
     operations: { full: 1, small: 1, tiny: 1 },
     rounds: { full: 1, small: 1, tiny: 1 },
     isWarm: true,
-    subject: command("one worker per core", [inMemory, filesystem, "--workers", "auto"]),
+    subject: command("quick, one worker per core", [
+      inMemory,
+      filesystem,
+      "--quick",
+      "--workers",
+      "auto",
+    ]),
     floor:
       baseline === undefined
         ? command("one process", [inMemory, filesystem])
         : command("baseline checkout", [inMemory, filesystem], baseline),
-    bar: { atMost: 0.65 },
+    bar: { atMost: 0.35 },
   },
 ];

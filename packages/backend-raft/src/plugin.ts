@@ -144,11 +144,24 @@ async function removeStore(client: EtcdClient, prefix: string): Promise<void> {
   await client.retryingCall(txnCall, { success: [{ deleteRange: range }] });
 }
 
+/** Well within the 128 operations and 1.5 MiB that etcd allows a transaction by default. */
+const copyBatch = { keys: 64, bytes: 2 ** 19 };
+
 /** One range request reads all keys at one revision. */
 async function copyStore(client: EtcdClient, from: string, to: string): Promise<void> {
   const { kvs } = await client.retryingCall(rangeCall, layoutOf(from).all);
+  let success: { put: { key: Uint8Array; value: Uint8Array[] } }[] = [];
+  let bytes = 0;
   for (const { key, value } of kvs) {
     const copied = Buffer.concat([Buffer.from(to), key.subarray(from.length)]);
-    await client.retryingCall(txnCall, { success: [{ put: { key: copied, value: [value] } }] });
+    const size = copied.length + value.length;
+    if (success.length === copyBatch.keys || (bytes > 0 && bytes + size > copyBatch.bytes)) {
+      await client.retryingCall(txnCall, { success });
+      success = [];
+      bytes = 0;
+    }
+    success.push({ put: { key: copied, value: [value] } });
+    bytes += size;
   }
+  if (success.length > 0) await client.retryingCall(txnCall, { success });
 }

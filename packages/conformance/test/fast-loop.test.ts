@@ -24,21 +24,13 @@ const fail = (): never => {
 const hang = (): Promise<never> => new Promise(() => {});
 
 describe("the schedule", () => {
-  test("with bail, runs every short requirement before any stress requirement", () => {
-    const tasks = schedule(requirements, resolveSettings({}).lives, { split: false, bail: true });
-    const isStress = tasks.map((task) => task.requirement.isBroad === true);
+  test("runs every short requirement before any stress requirement", () => {
+    const tasks = schedule(requirements, resolveSettings({}).lives, { split: false });
+    const isStress = tasks
+      .filter((task) => !task.requirement.runsAlone)
+      .map((task) => task.requirement.isBroad === true);
     expect(isStress.indexOf(true)).toBe(isStress.lastIndexOf(false) + 1);
     expect(tasks).toHaveLength(requirements.length);
-  });
-
-  test("without bail, starts every stress scenario right after the basic checks", () => {
-    const tasks = schedule(requirements, resolveSettings({}).lives, { split: true, bail: false });
-    const rest = tasks.filter(
-      ({ requirement: { id } }) => ![...sleepingIds, ...basicIds].includes(id),
-    );
-    const isStress = rest.map((task) => task.requirement.isBroad === true);
-    expect(isStress.indexOf(false)).toBe(isStress.lastIndexOf(true) + 1);
-    expect(tasks.slice(-rest.length)).toEqual(rest);
   });
 
   test("names only requirements that exist", () => {

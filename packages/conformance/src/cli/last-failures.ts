@@ -13,6 +13,7 @@ export interface LastFailures {
   readonly seed: number;
   readonly full: boolean;
   readonly scenarioSeconds?: number | undefined;
+  readonly quick?: boolean | undefined;
 }
 
 type Target = Pick<SubjectReport, "module" | "address" | "program">;
@@ -50,7 +51,9 @@ export async function recordFailures(report: Report): Promise<void> {
       continue;
     }
     const { seed, full, settings } = report;
-    const current = { seed, full, scenarioSeconds: settings?.scenarioSeconds };
+    const size =
+      settings?.quick === true ? { quick: true } : { scenarioSeconds: settings?.scenarioSeconds };
+    const current = { seed, full, ...size };
     await makeReportDirectory(dirname(file));
     await replaceFile(file, JSON.stringify({ ...(failed.length > 0 ? current : earlier), ids }));
   }

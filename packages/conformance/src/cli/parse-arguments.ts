@@ -27,6 +27,7 @@ export interface Arguments {
   readonly concurrency: number | undefined;
   readonly maxHandles: number | undefined;
   readonly seed: number | undefined;
+  readonly quick: boolean | undefined;
   readonly full: boolean | undefined;
   readonly timeoutMs: number | undefined;
   /** The time budget for scenarios. */
@@ -75,6 +76,7 @@ Running:
 
 Size:
   --seed N              the seed of all random choices (default: 1)
+  --quick, --no-quick   every requirement, but few and small scenarios; other sizes override it
   --full, --no-full     more random cases and kill tests (default: on if CI=true)
   --thorough            run varied and larger scenarios for two minutes
   --scenario-seconds S  the same for S seconds; below 10, run only a few small ones
@@ -105,6 +107,8 @@ const options = {
   exec: { type: "string" },
   address: { type: "string" },
   seed: { type: "string" },
+  quick: { type: "boolean" },
+  "no-quick": { type: "boolean" },
   full: { type: "boolean" },
   "no-full": { type: "boolean" },
   thorough: { type: "boolean" },
@@ -167,6 +171,7 @@ export function parseArguments(args: readonly string[]): Arguments {
     concurrency: countOf("--concurrency", values.concurrency, 1),
     maxHandles: countOf("--max-handles", values["max-handles"], leastMaxHandles),
     seed: values.seed === undefined ? undefined : integer("--seed", values.seed),
+    quick: values["no-quick"] ? false : values.quick,
     full: values["no-full"] ? false : values.full,
     timeoutMs: values.timeout === undefined ? undefined : milliseconds("--timeout", values.timeout),
     thoroughSeconds:

@@ -42,6 +42,8 @@ export function createProgress(
   let failed = 0;
   let notApplicable = 0;
   let started = 0;
+  let followed: Executor | undefined;
+  let callsBefore = 0;
   let timer: NodeJS.Timeout | undefined;
   /** The id of the first failure for each cause. */
   const firstIds = new Map<string, string>();
@@ -59,7 +61,9 @@ export function createProgress(
     const ids = [...new Set([...running].map(({ requirement }) => requirement.id))];
     if (ids.length === 0) return "";
     const more = ids.length > mostNamed ? ` and ${ids.length - mostNamed} more` : "";
-    return `; running ${ids.slice(0, mostNamed).join(", ")}${more}`;
+    // One long check can keep the other counts still for minutes.
+    const calls = (followed?.callsMade() ?? 0) - callsBefore;
+    return `, ${calls.toLocaleString("en")} calls; running ${ids.slice(0, mostNamed).join(", ")}${more}`;
   };
   const show = (): void => {
     if (terminal.isLive) terminal.status(state());
@@ -101,7 +105,9 @@ export function createProgress(
       concurrency: executor.concurrency,
       splitsScenarios: executor.splitsScenarios,
       takeErrors: () => executor.takeErrors(),
+      callsMade: () => executor.callsMade(),
       run(prepared, task, signal) {
+        followed = executor;
         running.add(task);
         return executor.run(prepared, task, signal).finally(() => running.delete(task));
       },
@@ -112,6 +118,7 @@ export function createProgress(
           subject = event.subject;
           count = event.count;
           notApplicable = event.notApplicable;
+          callsBefore = followed?.callsMade() ?? 0;
           done = 0;
           failed = 0;
           started = performance.now();

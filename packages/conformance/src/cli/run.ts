@@ -37,9 +37,9 @@ export async function run(parsed: Arguments, terminal: Terminal): Promise<ExitSt
     await withReportErrors(makeReportDirectory(parsed.reportDirectory));
   }
 
-  const { seed, full } = resolveSettings(options);
+  const { seed, full, lives } = resolveSettings(options);
   const typed = { command: commandAsRun(process.argv[1]), ...commandOptions(parsed) };
-  const settings = { scenarioSeconds: options.thoroughSeconds };
+  const settings = { scenarioSeconds: lives.seconds, quick: lives.keepsLimits };
   const invocation: Invocation = { ...typed, seed, full, settings };
   const progress = createProgress(terminal, parsed.verbose, (name, result) => {
     const label = targets.find(({ subject }) => subject.name === name)?.label;
@@ -85,6 +85,7 @@ function onlyLastFailures(options: RunOptions, targets: readonly Target[]): RunO
     ids: [...new Set(records.flatMap(({ ids }) => ids))].toSorted(),
     seed: options.seed ?? first.seed,
     full: options.full ?? first.full,
+    quick: options.quick ?? first.quick,
     thoroughSeconds: options.thoroughSeconds ?? first.scenarioSeconds,
   };
 }
@@ -153,6 +154,8 @@ async function conclude(
     paint: terminal.paint,
     reportPath,
     verbose: parsed.verbose,
+    // `npm start` adds --quick by itself, and names a shorter command than its own.
+    wholeRun: process.env["ENGENHO_WHOLE_RUN"],
   })) {
     terminal.line(line);
   }

@@ -6,7 +6,7 @@ import {
   isSideEffect,
   otherViolated,
 } from "../report/failure-groups.ts";
-import { replayCommand } from "../report/replay-command.ts";
+import { replayCommand, wholeCommand } from "../report/replay-command.ts";
 import type { Report, RequirementReport, SubjectReport } from "../report/report.ts";
 import { describeSize, untestedLines } from "../report/run-size.ts";
 import { traceLines } from "../report/trace-lines.ts";
@@ -22,6 +22,8 @@ export interface SummaryOptions {
   readonly reportPath: string | undefined;
   /** Whether to list everything that was not tested, instead of summing it up. Default: false. */
   readonly verbose?: boolean;
+  /** The command to suggest after `--quick`. Default: the same command without it. */
+  readonly wholeRun?: string | undefined;
 }
 
 /** This many causes are shown with their traces. The rest get one line each. */
@@ -32,6 +34,8 @@ const fixedColumns = new Set(["passed", "failed", "skipped"]);
 
 export function summaryLines(report: Report, options: SummaryOptions): string[] {
   const { paint, reportPath, verbose = false } = options;
+  const isQuick = report.settings?.quick === true;
+  const whole = options.wholeRun ?? wholeCommand(report, report.subjects);
   return [
     ...report.subjects.flatMap((subject) => findings(report, subject, paint)),
     "",
@@ -42,6 +46,7 @@ export function summaryLines(report: Report, options: SummaryOptions): string[] 
     ...failedShoulds(report),
     "",
     verdict(report, paint) + (reportPath === undefined ? "" : ` Report: ${reportPath}`),
+    ...(isQuick && whole !== undefined ? [`This was a quick run. For a whole one: ${whole}`] : []),
   ];
 }
 

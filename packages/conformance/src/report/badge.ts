@@ -3,6 +3,7 @@
 import { markup } from "./markup.ts";
 import type { ProfileReport, Report } from "./report.ts";
 import { isPartialRun, verdictOf } from "./verdict.ts";
+import { wasQuick } from "./run-size.ts";
 
 /** What a badge says, and its colour for shields.io. */
 interface Badge {
@@ -49,8 +50,14 @@ export function renderBadgeEndpoint(report: Report): string {
   return `${JSON.stringify({ schemaVersion: 1, label, ...badgeOf(report) }, null, 2)}\n`;
 }
 
-/** Only a complete run of the whole suite gets a green badge. */
+/** Only a complete run of the whole suite, and not a quick one, gets a green badge. */
 function badgeOf(report: Report): Badge {
+  const { message, color } = resultBadge(report);
+  if (!wasQuick(report)) return { message, color };
+  return { message: `${message} (quick run)`, color: color === "red" ? color : "yellow" };
+}
+
+function resultBadge(report: Report): Badge {
   const { isConformant, words } = verdictOf(report);
   const results = report.subjects.flatMap(({ profiles }) => Object.values(profiles));
   const passing = results.filter(({ result }) => result === "conformant").length;

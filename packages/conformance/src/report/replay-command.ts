@@ -8,11 +8,14 @@ export interface ReplaySettings {
   readonly seed: number;
   readonly full: boolean;
   readonly scenarioSeconds?: number | undefined;
+  readonly quick?: boolean | undefined;
 }
 
 /** The parts of a report that describe how the command was run. */
 export type Invocation = Pick<Report, "command" | "commandOptions" | "seed" | "full"> & {
-  readonly settings?: Pick<ReplaySettings, "scenarioSeconds"> & { readonly workers?: number };
+  readonly settings?: Pick<ReplaySettings, "scenarioSeconds" | "quick"> & {
+    readonly workers?: number;
+  };
   readonly selection?: Report["selection"];
 };
 
@@ -22,14 +25,15 @@ export type Invocation = Pick<Report, "command" | "commandOptions" | "seed" | "f
  */
 export function replayOptions(
   { id, life, passedAlone }: Pick<RequirementReport, "id" | "life" | "passedAlone">,
-  { seed, full, scenarioSeconds }: ReplaySettings,
+  { seed, full, scenarioSeconds, quick }: ReplaySettings,
   wholeRun: readonly string[] = [],
 ): string {
   const options = passedAlone === true ? [...wholeRun] : [`--filter ${shellQuote(id)}`];
   // Node's argument parser accepts a negative value only after an equals sign.
   options.push(seed < 0 ? `--seed=${seed}` : `--seed ${seed}`);
   if (full) options.push("--full");
-  if (scenarioSeconds !== undefined) options.push(`--scenario-seconds ${scenarioSeconds}`);
+  if (quick === true) options.push("--quick");
+  else if (scenarioSeconds !== undefined) options.push(`--scenario-seconds ${scenarioSeconds}`);
   if (life !== undefined && passedAlone !== true) options.push(`--scenario ${life}`);
   return options.join(" ");
 }
@@ -59,18 +63,23 @@ export function replayCommand(
   subjects: readonly Pick<SubjectReport, "module" | "address" | "program" | "requirements">[],
   id: string,
 ): string | undefined {
-  const { command, commandOptions = [], seed, full, settings } = invocation;
+  const { seed, full, settings } = invocation;
+  const command = wholeCommand(invocation, subjects);
+  if (command === undefined) return undefined;
+  const [only] = subjects.length === 1 ? subjects : [];
+  const result = only?.requirements.find((each) => each.id === id) ?? { id };
+  const options = replayOptions(result, { seed, full, ...settings }, wholeRunOptions(invocation));
+  return `${command} ${options}`;
+}
+
+/** The command that runs the whole suite on these subjects, at its default size. */
+export function wholeCommand(
+  { command, commandOptions = [] }: Invocation,
+  subjects: readonly Pick<SubjectReport, "module" | "address" | "program">[],
+): string | undefined {
   const targets = subjects.flatMap(
     ({ module, address, program }) => module ?? address ?? program ?? [],
   );
   if (command === undefined || targets.length === 0) return undefined;
-  const [only] = subjects.length === 1 ? subjects : [];
-  const result = only?.requirements.find((each) => each.id === id) ?? { id };
-  const words = [...targets, ...commandOptions].map(shellQuote);
-  const options = replayOptions(
-    result,
-    { seed, full, scenarioSeconds: settings?.scenarioSeconds },
-    wholeRunOptions(invocation),
-  );
-  return `${command} ${words.join(" ")} ${options}`;
+  return `${command} ${[...targets, ...commandOptions].map(shellQuote).join(" ")}`;
 }

@@ -158,6 +158,8 @@ export interface RunSettings {
   readonly fullBecauseOfCi?: true;
   /** The time budget for scenarios, if there was one. Below 10 means quick mode. */
   readonly scenarioSeconds?: number;
+  /** Set by `--quick`: quick mode, with the checks of pages and body sizes at default size. */
+  readonly quick?: true;
   /** The single scenario that was replayed, if any. */
   readonly scenario?: string;
   /** Milliseconds that a check could go without progress. */

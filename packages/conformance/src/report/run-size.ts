@@ -3,6 +3,11 @@
 import { isQuickMode } from "../runner/check-settings.ts";
 import type { Report, SubjectReport } from "./report.ts";
 
+/** Whether the run was in quick mode, by `--quick` or by a small time budget. */
+export function wasQuick({ settings }: Pick<Report, "settings">): boolean {
+  return isQuickMode({ seconds: settings?.scenarioSeconds });
+}
+
 /** For example `default size`, or `full size (because CI=true)`. */
 export function describeSize({ full, settings }: Pick<Report, "full" | "settings">): string {
   const because = settings?.fullBecauseOfCi === true ? " (because CI=true)" : "";

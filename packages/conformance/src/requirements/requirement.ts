@@ -35,7 +35,7 @@ export interface Requirement {
   readonly appliesTo?: (capabilities: Capabilities, subject: Subject) => boolean;
   /**
    * Marks a stress requirement: a long check of many behaviours together, which any other bug may
-   * fail too. With `bail`, it runs after the short requirements.
+   * fail too. It runs after the short requirements.
    */
   readonly isBroad?: true;
   /**

@@ -9,6 +9,8 @@ export interface LifeSettings {
   readonly count: number;
   /** A time budget: keep running scenarios for this many seconds. */
   readonly seconds: number | undefined;
+  /** Whether quick mode leaves the checks of pages and body sizes at their default size. */
+  readonly keepsLimits?: boolean;
   /** Replay one scenario with only these steps, as a failure printed them. */
   readonly only?: string | undefined;
   /** Run only the scenario with this number, because other workers run the rest. */
@@ -51,6 +53,11 @@ export interface CheckOptions {
    * random ones, however long they take.
    */
   readonly thoroughSeconds?: number | undefined;
+  /**
+   * Run in quick mode, but check pages and body sizes as a default run does. It has no effect with
+   * `full` or `thoroughSeconds`. Default: false.
+   */
+  readonly quick?: boolean | undefined;
   /** Replay one scenario. Pass the `life` field of a failed requirement's report. */
   readonly life?: string | undefined;
   /**
@@ -73,7 +80,10 @@ export function isQuickMode({ seconds = 0 }: Partial<LifeSettings> = {}): boolea
 /** Fills in the defaults. */
 export function resolveSettings(options: CheckOptions): CheckSettings {
   const isCi = process.env["CI"] === "true";
-  const full = options.full ?? (isCi && (options.thoroughSeconds ?? Infinity) >= quickModeSeconds);
+  const isQuick =
+    options.quick === true && options.full !== true && options.thoroughSeconds === undefined;
+  const seconds = isQuick ? 1 : options.thoroughSeconds;
+  const full = options.full ?? (isCi && (seconds ?? Infinity) >= quickModeSeconds);
   return {
     seed: options.seed ?? 1,
     timeoutMs: options.timeoutMs ?? ((options.full ?? isCi) ? 60_000 : 30_000),
@@ -82,7 +92,8 @@ export function resolveSettings(options: CheckOptions): CheckSettings {
     maxHandles: options.maxHandles,
     lives: {
       count: randomScenarios,
-      seconds: options.thoroughSeconds,
+      seconds,
+      ...(isQuick && { keepsLimits: true }),
       only: options.life,
     },
   };

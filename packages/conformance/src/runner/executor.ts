@@ -5,6 +5,7 @@ import type { RequirementOutcome } from "./results/outcome.ts";
 import type { PreparedSubject } from "./subject/prepare-subject.ts";
 import { checkRequirement } from "./run-requirement.ts";
 import type { Task } from "./schedule.ts";
+import { callsMade } from "./timing/last-call.ts";
 
 export interface Executor {
   /** The number of processes that run checks. */
@@ -20,6 +21,8 @@ export interface Executor {
   run(prepared: PreparedSubject, task: Task, signal: AbortSignal): Promise<RequirementOutcome>;
   /** Returns and forgets the errors in other processes that belong to no requirement. */
   takeErrors(): string[];
+  /** The number of backend calls so far, over all processes. */
+  callsMade(): number;
 }
 
 export function inProcessExecutor(settings: CheckSettings, concurrency: number): Executor {
@@ -32,5 +35,6 @@ export function inProcessExecutor(settings: CheckSettings, concurrency: number):
       return checkRequirement(prepared, requirement, { ...settings, lives }, signal);
     },
     takeErrors: () => [],
+    callsMade,
   };
 }

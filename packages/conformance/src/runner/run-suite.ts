@@ -102,7 +102,8 @@ export async function runSuiteOn(
       full: settings.full,
       settings: {
         ...(settings.full && options.full === undefined && { fullBecauseOfCi: true }),
-        ...(options.thoroughSeconds !== undefined && { scenarioSeconds: options.thoroughSeconds }),
+        ...(settings.lives.seconds !== undefined && { scenarioSeconds: settings.lives.seconds }),
+        ...(settings.lives.keepsLimits === true && { quick: true }),
         ...(options.life !== undefined && { scenario: options.life }),
         timeoutMs: settings.timeoutMs,
         workers: executor.processes,

@@ -40,7 +40,6 @@ export async function runTasks(
 ): Promise<RequirementReport[]> {
   const tasks = schedule(requirements, settings.lives, {
     split: executor.splitsScenarios,
-    bail: bail !== undefined,
   });
   const states = new Map<Requirement, Progress>();
   for (const [requirement, own] of Map.groupBy(tasks, (task) => task.requirement)) {

@@ -52,26 +52,18 @@ export const slowIds: readonly string[] = [
   "DUR-011",
 ];
 
-/** How to order a run. */
-export interface Order {
-  /** Whether to make a task of each scenario. */
-  readonly split: boolean;
-  /** Whether the run stops at its first failure. Short requirements then come first. */
-  readonly bail: boolean;
-}
+const stages = ["sleeping", "basic", "short", "slow", "stress", "alone"] as const;
 
 /**
- * Orders the work. Basic checks come first, so that a broken backend fails early. Long ones follow,
- * because a long task that starts last keeps the run waiting on one process.
+ * Orders the work. Short checks come first, because they find most bugs and explain them best.
+ *
+ * @param split Whether to make a task of each scenario.
  */
 export function schedule(
   requirements: readonly Requirement[],
   settings: LifeSettings,
-  { split, bail }: Order,
+  { split }: { readonly split: boolean },
 ): Task[] {
-  const stages: readonly Stage[] = bail
-    ? ["sleeping", "basic", "short", "slow", "stress", "alone"]
-    : ["sleeping", "basic", "stress", "slow", "short", "alone"];
   const tasks = requirements.flatMap((requirement): Task[] => {
     const count = split ? scenarioCount(requirement.check, settings) : undefined;
     if (count === undefined || count < 1) return [{ requirement }];
@@ -82,7 +74,7 @@ export function schedule(
   return tasks.toSorted((a, b) => rank(a) - rank(b) || (a.scenario ?? 0) - (b.scenario ?? 0));
 }
 
-type Stage = "sleeping" | "basic" | "short" | "slow" | "stress" | "alone";
+type Stage = (typeof stages)[number];
 
 function stageOf({ id, isBroad, runsAlone }: Requirement): Stage {
   if (runsAlone === true) return "alone";

@@ -28,6 +28,15 @@ export function scenario(...script: Script): Check {
   });
 }
 
+/** Like `scenario`, for a limit that many real systems have. `--quick` does not reduce its size. */
+export function limitScenario(...script: Script): Check {
+  return withOwnStores((context) => {
+    const { lives } = context;
+    const whole = lives?.keepsLimits === true && { lives: { ...lives, seconds: undefined } };
+    return scenario(...script)({ ...context, ...whole });
+  });
+}
+
 /**
  * Like `scenario`, for a declared capability that only this hook can test. Without the hook, the
  * check is skipped.

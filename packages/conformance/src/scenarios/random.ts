@@ -1,5 +1,13 @@
 /** Seeded random choices. */
 
+const increment = 0x6d2b79f5;
+
+function scramble(state: number): number {
+  let mixed = Math.imul(state ^ (state >>> 15), state | 1);
+  mixed ^= mixed + Math.imul(mixed ^ (mixed >>> 7), mixed | 61);
+  return mixed ^ (mixed >>> 14);
+}
+
 /** A mulberry32 generator, which is small and good enough for tests. */
 export class Random {
   #state: number;
@@ -10,10 +18,8 @@ export class Random {
 
   /** A number in [0, 1). */
   next(): number {
-    this.#state = (this.#state + 0x6d2b79f5) >>> 0;
-    let mixed = Math.imul(this.#state ^ (this.#state >>> 15), this.#state | 1);
-    mixed ^= mixed + Math.imul(mixed ^ (mixed >>> 7), mixed | 61);
-    return ((mixed ^ (mixed >>> 14)) >>> 0) / 2 ** 32;
+    this.#state = (this.#state + increment) | 0;
+    return (scramble(this.#state) >>> 0) / 2 ** 32;
   }
 
   /** An integer in [0, limit). */
@@ -29,7 +35,13 @@ export class Random {
   /** Incompressible bytes that are not valid UTF-8. */
   bytes(length: number): Uint8Array {
     const words = new Uint32Array((length >> 2) + 1);
-    for (let i = 0; i < words.length; i++) words[i] = this.below(2 ** 32);
+    // Megabytes are generated here, so the loop stays within 32-bit integers.
+    let state = this.#state | 0;
+    for (let i = 0; i < words.length; i++) {
+      state = (state + increment) | 0;
+      words[i] = scramble(state);
+    }
+    this.#state = state;
     return new Uint8Array(words.buffer, 0, length).fill(0xff, 0, 2);
   }
 

@@ -126,7 +126,12 @@ function failure(
   const path = module?.startsWith("file:")
     ? shellQuote(relative(process.cwd(), fileURLToPath(module)))
     : "<subject file>";
-  const options = replayOptions(report, { seed, full, scenarioSeconds: lives.seconds });
+  const options = replayOptions(report, {
+    seed,
+    full,
+    scenarioSeconds: lives.seconds,
+    quick: lives.keepsLimits,
+  });
   const message = [
     `${report.message} (seed ${seed})`,
     ...traceLines(report).map((line) => `  ${line}`),

@@ -2,7 +2,7 @@
 
 import { type Markup, markup } from "../markup.ts";
 import type { Report } from "../report.ts";
-import { describeSize } from "../run-size.ts";
+import { describeSize, wasQuick } from "../run-size.ts";
 import { selectionWords, stoppedWords, verdictOf } from "../verdict.ts";
 import { inlineAsset } from "./assets.ts";
 import { capabilitiesSection } from "./capabilities.ts";
@@ -69,7 +69,7 @@ function header(report: Report): readonly Markup[] {
     ...(incomplete === undefined ? {} : { incomplete }),
   };
   const outcome = isConformant ? "passed" : isUndecided ? "inconclusive" : "failed";
-  const verdict = markup`<strong class="${outcome}">${words}</strong>`;
+  const verdict = markup`<strong class="${outcome}">${words}</strong>${wasQuick(report) ? " (quick run)" : ""}`;
   const names = subjects.map(({ name }) => markup`<bdi>${name}</bdi>`);
   return [
     markup`<header>`,

@@ -20,6 +20,7 @@ import {
 import { coreMust } from "../chapters.ts";
 import { outlivesHandle } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
+import { limitScenario } from "../../scenarios/checks.ts";
 
 export const layoutRequirements: readonly Requirement[] = [
   coreMust({
@@ -38,7 +39,7 @@ export const layoutRequirements: readonly Requirement[] = [
       "Bodies of every size up to `maxBodyBytes` are stored intact, also when they replace larger ones.",
     why: "A wrong threshold loses only the bodies in a narrow band of sizes, long after the backend seemed to work.",
     fix: "Compare limits with the size after encoding (base64 adds a third), in rows, requests and notifications. Remove the old chunks when a body shrinks.",
-    check: scenario(applySizeLadder({ maxKiB: 8_192 })),
+    check: limitScenario(applySizeLadder({ maxKiB: 8_192 })),
   }),
   coreMust({
     id: "CORE-118",
@@ -47,7 +48,7 @@ export const layoutRequirements: readonly Requirement[] = [
     why: "Namespaces such as `shop` and `shop-test` are common, and a page boundary between them can hide whole namespaces.",
     fix: "Continue after a page in exactly the order that the system sorts by. `a` comes before `a-b` as a field, but `a/x` comes after `a-b/x` as a key. A short or empty page need not be the last.",
     appliesTo: outlivesHandle,
-    check: scenario(
+    check: limitScenario(
       fillWithExtendingNames({ count: 1_020 }),
       verifyStored(),
       deleteNeighbours({ count: 300 }),

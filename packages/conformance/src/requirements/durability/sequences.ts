@@ -229,7 +229,9 @@ async function crashInRange(
   const after = afterWrite(before, last);
   const what = writes.map(nameOf).join(", then ");
   const points = await lastWrite(() => perform(store.backend, last), what);
-  for (const { end, number, isAcknowledged, isClosing } of points) {
+  // Under a limit there is one sequence at a time, so its images wait for the system side by side.
+  const atOnce = Number.isFinite(range.count) ? lanes : 1;
+  await mapConcurrently(points, atOnce, async ({ end, number, isAcknowledged, isClosing }) => {
     const phase = isClosing
       ? "while the store was closing after"
       : isAcknowledged
@@ -242,7 +244,7 @@ async function crashInRange(
     const reopens = writes.length === 1 && context.subject?.reopen !== undefined;
     if (writes.length < 3) await assertAcceptsWrite(end, next ?? last, before, when, reopens);
     await end.discard();
-  }
+  });
   await store.discard();
   const firstAfter = points.find(({ isAcknowledged }) => isAcknowledged)?.number ?? 0;
   return firstAfter - 1 > range.skip + range.count;

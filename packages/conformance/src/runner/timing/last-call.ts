@@ -8,8 +8,16 @@ const encoder = new TextEncoder();
 /** Text such as `CORE-044 apply`, in UTF-8 and padded with NULs. Empty before the first call. */
 export const lastCall: Uint8Array = new Uint8Array(new SharedArrayBuffer(capacity));
 
+let calls = 0;
+
+/** The number of backend calls that this process has made. */
+export function callsMade(): number {
+  return calls;
+}
+
 /** Records a call for the current requirement. */
 export function noteLastCall(verb: string): void {
+  calls++;
   const { written } = encoder.encodeInto(`${currentScope()?.id ?? ""} ${verb}`.trim(), lastCall);
   lastCall.fill(0, written);
 }

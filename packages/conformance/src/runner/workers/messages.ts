@@ -27,5 +27,6 @@ export type ToWorker =
 
 export type FromWorker =
   | { readonly type: "outcome"; readonly task: number; readonly outcome: RequirementOutcome }
+  | { readonly type: "calls"; readonly count: number }
   | { readonly type: "stray-error"; readonly line: string }
   | { readonly type: "cannot-run"; readonly reason: string };

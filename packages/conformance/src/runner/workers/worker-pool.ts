@@ -35,6 +35,7 @@ interface Worker {
   /** The subject of its latest task, whose stores it may leave behind. */
   subject?: Subject;
   hasFailed: boolean;
+  calls: number;
 }
 
 /** Starts its processes at once. Call `close` when the run has ended. */
@@ -106,6 +107,10 @@ export class WorkerPool implements Executor {
     }
   }
 
+  callsMade(): number {
+    return this.#workers.reduce((sum, { calls }) => sum + calls, 0);
+  }
+
   takeErrors(): string[] {
     // Every worker loads the subject, so an error during loading arrives once from each.
     return [...new Set(this.#errors.splice(0))];
@@ -140,6 +145,7 @@ export class WorkerPool implements Executor {
       tasks: new Map(),
       exited: exited.promise,
       hasFailed: false,
+      calls: 0,
     };
     child.on("message", (message: FromWorker) => this.#receive(worker, message));
     child.on("error", (error) => {
@@ -158,6 +164,8 @@ export class WorkerPool implements Executor {
     if (message.type === "outcome") {
       worker.tasks.get(message.task)?.(message.outcome);
       worker.tasks.delete(message.task);
+    } else if (message.type === "calls") {
+      worker.calls = message.count;
     } else if (message.type === "stray-error") {
       this.#errors.push(message.line);
     } else if (message.type === "cannot-run") {

@@ -16,6 +16,7 @@ import type { Subject } from "../subject/subject.ts";
 import { leaveDirectoriesToParent } from "../leaks/temporary-directories.ts";
 import { startWatchdog } from "../timing/watchdog.ts";
 import type { FromWorker, ToWorker } from "./messages.ts";
+import { callsMade } from "../timing/last-call.ts";
 
 type Message<Type> = Extract<ToWorker, { readonly type: Type }>;
 
@@ -23,6 +24,8 @@ interface Loaded {
   readonly subjects: readonly Subject[];
   readonly settings: CheckSettings;
 }
+
+const progressMs = 250;
 
 const loaded = Promise.withResolvers<Loaded>();
 const running = new Map<number, { cancel: AbortController; done: Promise<void> }>();
@@ -63,6 +66,7 @@ async function start({ sources, settings, directoryPrefix }: Message<"start">): 
   const subjects: Subject[] = [];
   for (const source of sources) subjects.push(usableHooks(await loadSource(source)).subject);
   trackHandles();
+  setInterval(() => send({ type: "calls", count: callsMade() }), progressMs).unref();
   return { subjects, settings: { ...settings, measureSlowness } };
 }
 
