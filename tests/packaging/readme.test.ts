@@ -13,7 +13,6 @@ import { codeBlocks } from "./code-blocks.ts";
 import { newcomersEnvironment } from "./newcomers-environment.ts";
 import { runBlock, shownOutput } from "./run-block.ts";
 import { realKubectl, serve } from "./serve.ts";
-import { quickMode } from "./suite-part.ts";
 
 const repository = join(import.meta.dirname, "../..");
 const blocks = codeBlocks(await readFile(join(repository, "README.md"), "utf8"));

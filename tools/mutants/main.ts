@@ -1,11 +1,12 @@
 /**
  * `npm run mutants`: runs the suite on every mutant and on the correct subjects that they are built
- * from. Exits with 1 if a mutant survives a requirement that it names, fails one that it does not
- * name, or fails too many; if no mutant fails some requirement; or if a correct subject fails.
+ * from. Exits with 1 if a mutant survives a requirement that it names, fails another without its
+ * bug, or fails too many; if no mutant fails some requirement; or if a correct subject fails.
  *
  * --filter TEXT   only mutants with this text, or /pattern/, in their id, title or requirements
  * --named         run each mutant only against the requirements that it names, and no correct
  *                 subjects (much faster)
+ * --quick         measure what a quick run finds; a mutant that survives is then no error
  * --workers N     the number of processes (default: one more than the number of cores)
  */
 
@@ -25,6 +26,7 @@ const { values } = parseArgs({
   options: {
     filter: { type: "string" },
     named: { type: "boolean", default: false },
+    quick: { type: "boolean", default: false },
     workers: { type: "string" },
   },
 });
@@ -34,7 +36,7 @@ if (!Number.isInteger(workers) || workers < 1) {
   console.error("--workers must be a positive integer");
   process.exit(2);
 }
-const namedOnly = values.named;
+const { named: namedOnly, quick } = values;
 const chosen = mutants.filter(matcher(values.filter));
 if (chosen.length === 0) {
   console.error(
@@ -47,8 +49,9 @@ const jobs: readonly Job[] = [
     type: "correct",
     id: name,
     namedOnly,
+    quick,
   })),
-  ...chosen.map(({ id }): Job => ({ type: "mutant", id, namedOnly })),
+  ...chosen.map(({ id }): Job => ({ type: "mutant", id, namedOnly, quick })),
 ];
 
 const started = performance.now();
@@ -70,9 +73,10 @@ const rows = judged.map((verdict) => [
   verdict.isRight ? "killed" : "UNEXPECTED",
   `${verdict.passed}/${verdict.checked}`,
   `${verdict.durationMs} ms`,
+  verdict.headline ?? "",
   verdict.kills.map(({ id }) => id).join(" "),
 ]);
-const head = ["mutant", "result", "passes", "time", "killed by"];
+const head = ["mutant", "result", "passes", "time", "reported first", "killed by"];
 console.log(align([head, ...rows], [2, 3]).join("\n"));
 
 const unnamed = judged.filter(({ others }) => others.length > 0);
@@ -97,9 +101,21 @@ console.log(`
 killed ${countOf("mutant", right)} of ${countOf("mutant")}
 correct subjects that pass: ${countOf("correct", right)} of ${countOf("correct")}
 requirements proven: ${requirements.length - unproven.length} of ${requirements.length} (${elapsed()})`);
-const isWhole = chosen.length === mutants.length;
-if (isWhole && unproven.length > 0) console.log(`not proven: ${unproven.join(" ")}`);
-if (bad.length > 0 || (isWhole && unproven.length > 0)) process.exitCode = 1;
+const found = judged.filter(({ kills, others }) => kills.length + others.length > 0);
+const reported = chosen.filter(({ source }) => source !== undefined);
+const foundReported = reported.filter((mutant) => found.some(({ id }) => id === mutant.id));
+console.log(`found by any requirement: ${found.length} of ${judged.length}`);
+console.log(`of those from public reports: ${foundReported.length} of ${reported.length}`);
+const named = found.filter(({ id, headline = "" }) =>
+  chosen.some((mutant) => mutant.id === id && mutant.breaks.includes(headline)),
+);
+if (!namedOnly) console.log(`first failure is a named one: ${named.length} of ${found.length}`);
+const mustProveAll = chosen.length === mutants.length && !quick;
+if (mustProveAll && unproven.length > 0) console.log(`not proven: ${unproven.join(" ")}`);
+const errors = bad.filter(
+  ({ type, kills, checked }) => !quick || type === "correct" || kills.length > 0 || checked === 0,
+);
+if (errors.length > 0 || (mustProveAll && unproven.length > 0)) process.exitCode = 1;
 
 /**
  * Matches text, or a regular expression between slashes, against the id, the title and the named

@@ -9,6 +9,7 @@ export interface Job {
   readonly id: string;
   /** Whether a mutant runs only against the requirements that it names. */
   readonly namedOnly: boolean;
+  readonly quick: boolean;
 }
 
 /** The result of a job. */
@@ -18,6 +19,7 @@ export interface Verdict extends Job {
   readonly faults: readonly string[];
   readonly kills: readonly MutantFailure[];
   readonly others: readonly MutantFailure[];
+  readonly headline?: string | undefined;
   readonly passed: number;
   readonly checked: number;
   readonly durationMs: number;

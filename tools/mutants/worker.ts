@@ -29,6 +29,9 @@ async function testMutant(job: Job): Promise<Verdict> {
   if (mutant === undefined) throw new Error(`there is no mutant ${id}`);
   const { isKilled, ...verdict } = await judgeMutant(mutant, requirements, {
     extent: namedOnly ? "named" : "whole",
+    quick: job.quick,
+    // Each new requirement also meets old bugs, so complete lists of them would never stay true.
+    allowSideEffects: true,
   });
   return { ...verdict, ...job, isRight: isKilled };
 }
@@ -39,7 +42,11 @@ async function testCorrectSubject(job: Job): Promise<Verdict> {
   const subject = soundSubjects.find(({ name }) => name === id);
   if (subject === undefined) throw new Error(`there is no correct subject ${id}`);
   const started = performance.now();
-  const { subjects } = await runSuite([subject], requirements, { seed: 1, full: false });
+  const { subjects } = await runSuite([subject], requirements, {
+    seed: 1,
+    full: false,
+    quick: job.quick,
+  });
   const judged = subjects.flatMap((report) => report.requirements);
   const wrong = judged.filter(({ status }) => status !== "passed");
   const faults = [

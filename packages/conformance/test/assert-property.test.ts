@@ -13,8 +13,9 @@ test("a failure is shrunk, with a limited number of attempts", async () => {
     runs++;
     expect(value.length).toBeLessThan(500);
   };
-  await expect(assertProperty<[string]>([text], isShort, settings)).rejects.toThrow(
-    /Property failed after 1 tests/,
+  await expect(assertProperty<[string]>([text], isShort, settings)).rejects.toHaveProperty(
+    "cause.message",
+    expect.stringMatching(/Property failed after 1 tests/),
   );
   expect(runs).toBeGreaterThan(1);
   expect(runs).toBeLessThanOrEqual(151);

@@ -11,6 +11,7 @@ import type { CheckContext } from "../src/runner/check-context.ts";
 import { runSuite } from "../src/runner/run-suite.ts";
 import { afterTimeJump } from "../src/runner/timing/time-jump.ts";
 import { fakeBackend, fakeSubject, runAll, runOne, requirement } from "./support/fake-backend.ts";
+import { fail } from "../src/checkers/assertions.ts";
 
 const pass = (): void => {};
 
@@ -92,14 +93,14 @@ describe("failures with one cause", () => {
 
   test("one driver error is one group, whichever call it surfaces in", async () => {
     const failing = (message: string) => (): never => {
-      throw new Error(message);
+      throw new BackendError("internal", message);
     };
     const report = await runSuite(
       [fakeSubject()],
       [
-        requirement("T-1", failing("apply rejected: [internal] apply Pod a: socket closed")),
-        requirement("T-2", failing("delete rejected: [internal] delete Job b: socket closed")),
-        requirement("T-3", failing("the list is not sorted")),
+        requirement("T-1", failing("apply Pod a: socket closed")),
+        requirement("T-2", failing("delete Job b: socket closed")),
+        requirement("T-3", () => fail("the list is not sorted")),
       ],
     );
     const groups = groupFailures(report.subjects[0]?.requirements ?? []);

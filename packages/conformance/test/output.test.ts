@@ -74,10 +74,11 @@ test("of failed scenarios with one cause, the shortest is shown", async () => {
   ]);
 });
 
-test("failures with the same message are shown once, with the ids of the others", async () => {
+test("failures from the same place are shown once, with the ids of the others", async () => {
   const failing = Array.from({ length: 11 }, (_, i) =>
     requirement(`T-${i}`, () => {
-      throw new Error(i === 5 ? "another line" : "one and the same");
+      if (i === 5) throw new Error("another line");
+      throw new Error("one and the same");
     }),
   );
   const result = await runSuite([fakeSubject()], failing, { seed: 5, full: false });
@@ -104,13 +105,13 @@ test("a provisional failure is marked as such, and not grouped with a binding on
   const report = asCommanded(result, "conformance", ["./my.ts"]);
   const options = { paint: createPaint(false), reportPath: undefined };
   expect(summaryLines(report, options).slice(2, -5)).toEqual([
+    "  failed T-2 MUST title of T-2",
+    "    falls short",
+    "    conformance ./my.ts --filter T-2 --seed 5",
     "  failed T-1 MUST title of T-1",
     "    falls short",
     "    provisional: does not affect the verdict until the next major version",
     "    conformance ./my.ts --filter T-1 --seed 5",
-    "  failed T-2 MUST title of T-2",
-    "    falls short",
-    "    conformance ./my.ts --filter T-2 --seed 5",
   ]);
 });
 
@@ -165,6 +166,7 @@ describe("progress", () => {
     );
     const failing = ["one", "other", "one"].map((message, i) =>
       requirement(`T-${i}`, () => {
+        if (i === 1) throw new TypeError(message);
         throw new Error(message);
       }),
     );

@@ -1,6 +1,8 @@
 /** Runs a random property with a limit on shrinking. */
 
 import fc, { type IAsyncProperty } from "fast-check";
+import { currentScope } from "../runner/leaks/requirement-scope.ts";
+import { errorLine } from "../runner/results/error-line.ts";
 
 /** How a property is run. */
 export interface PropertySettings {
@@ -25,6 +27,7 @@ export async function assertProperty<T extends readonly [unknown, ...unknown[]]>
   holds: (...values: T) => Promise<void>,
   { seed, numRuns, timeLimitMs = Infinity }: PropertySettings,
 ): Promise<number> {
+  const history = currentScope()?.history;
   let completed = 0;
   let runsLeft = Infinity;
   let deadline = performance.now() + timeLimitMs;
@@ -33,9 +36,11 @@ export async function assertProperty<T extends readonly [unknown, ...unknown[]]>
     async (...given) => {
       // Returning counts as a pass, so fast-check keeps the smallest failure found so far.
       if (runsLeft-- <= 0 || (completed > 0 && performance.now() > deadline)) return;
+      const since = history?.position.time ?? 0;
       try {
         await holds(...(given as unknown as T));
       } catch (error) {
+        history?.markFailedRun(error, since);
         if (runsLeft === Infinity) {
           runsLeft = shrinkingRuns;
           deadline = performance.now() + shrinkingLimitMs;
@@ -46,6 +51,9 @@ export async function assertProperty<T extends readonly [unknown, ...unknown[]]>
       }
     },
   ) as IAsyncProperty<unknown>;
-  await fc.assert(property, { seed, numRuns });
+  await fc.assert(property, { seed, numRuns }).catch((report: Error) => {
+    // The trace shows the calls of the shrunk run. Only --verbose prints fast-check's own text.
+    throw new Error(errorLine(report.cause ?? report), { cause: report });
+  });
   return completed;
 }

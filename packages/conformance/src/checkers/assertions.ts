@@ -16,12 +16,19 @@ import {
 import { causeChain } from "../runner/results/error-line.ts";
 import { currentScope } from "../runner/leaks/requirement-scope.ts";
 import { isSkip } from "../runner/results/skip-signal.ts";
+import { enforcing } from "../runner/results/violations.ts";
+import { requirementToReject } from "./rejection-rules.ts";
 
 /** Fails the check. `cause` is the error from the backend, if one caused the failure. */
 export function fail(message: string, cause?: unknown): never {
   const error = new AssertionError({ message });
   currentScope()?.history?.markFailure(error);
   throw Object.assign(error, cause === undefined ? {} : { cause });
+}
+
+/** Fails the check for a violation of this requirement, which need not be the one it tests. */
+export function violate(id: string | undefined, message: string, cause?: unknown): never {
+  return enforcing(id, () => fail(message, cause));
 }
 
 /** Whether a failure is, or was caused by, a backend's `unavailable` or `timeout` error. */
@@ -141,15 +148,21 @@ export async function assertRejects(
   const codes = typeof code === "string" ? [code] : code;
   const wanted = codes.map((one) => `"${one}"`).join(" or ");
   const error = await rejection(promise);
-  if (error === undefined) fail(`${what}: expected a rejection with ${wanted}, but it resolved`);
+  const rule = codes[0] && requirementToReject(promise, codes[0]);
+  if (error === undefined)
+    violate(rule, `${what}: expected a rejection with ${wanted}, but it resolved`);
   // The promise may come from a check of its own, such as reading a watch.
   if (error.value instanceof AssertionError)
     fail(`${error.value.message}; expected a rejection with ${wanted}`);
   if (!BackendError.is(error.value))
-    fail(`${what}: expected a BackendError ${wanted}, got ${show(error.value)}`);
+    violate("CORE-091", `${what}: expected a BackendError ${wanted}, got ${show(error.value)}`);
   const { code: actual, outcome, field, ref, retryable, message } = error.value;
   if (!codes.includes(actual))
-    fail(`${what}: expected ${wanted}, got "${actual}" (${firstLine(message)})`, error.value);
+    violate(
+      rule,
+      `${what}: expected ${wanted}, got "${actual}" (${firstLine(message)})`,
+      error.value,
+    );
   if (expected.outcome !== undefined)
     assertEqual(outcome, expected.outcome, `${what}: outcome of the error`);
   if (expected.field !== undefined)

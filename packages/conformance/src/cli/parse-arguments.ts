@@ -9,6 +9,7 @@ import { integer, milliseconds, profileNamed, readOptions } from "./read-options
 import { subcommandHelp } from "./subcommands.ts";
 import { UsageError } from "./usage-error.ts";
 import { defaultMaxHandles, leastMaxHandles } from "../runner/admission.ts";
+import { requirements } from "../requirements/index.ts";
 
 /** The parsed command line. Undefined means that the option was not given. */
 export interface Arguments {
@@ -22,6 +23,8 @@ export interface Arguments {
   readonly filter: string | undefined;
   readonly skip: readonly string[] | undefined;
   readonly failed: boolean;
+  /** The ids of `--known-failure`, with a reason for the report. */
+  readonly knownFailures: Readonly<Record<string, string>> | undefined;
   readonly bail: boolean;
   readonly workers: number | undefined;
   readonly concurrency: number | undefined;
@@ -66,6 +69,8 @@ Selecting:
 
 Running:
   --bail                stop at the first failure
+  --known-failure IDS   accept the bugs that these requirements find (repeatable, or with commas),
+                        and exit with 0 if only known failures remain
   --workers N|auto      run checks in N processes, each of which imports the subject
                         (default: 1 for modules, otherwise auto)
   --concurrency N       run up to N checks at once, over all workers (default: 8)
@@ -99,6 +104,7 @@ const options = {
   filter: { type: "string" },
   skip: { type: "string", multiple: true },
   failed: { type: "boolean" },
+  "known-failure": { type: "string", multiple: true },
   bail: { type: "boolean" },
   workers: { type: "string" },
   concurrency: { type: "string" },
@@ -166,6 +172,7 @@ export function parseArguments(args: readonly string[]): Arguments {
     filter: values.filter,
     skip: values.skip,
     failed: values.failed ?? false,
+    knownFailures: values["known-failure"] && knownFailuresOf(values["known-failure"]),
     bail: values.bail ?? false,
     workers: values.workers === undefined ? undefined : workerCount(values.workers),
     concurrency: countOf("--concurrency", values.concurrency, 1),
@@ -182,6 +189,16 @@ export function parseArguments(args: readonly string[]): Arguments {
     verbose: values.verbose ?? false,
     print,
   };
+}
+
+function knownFailuresOf(lists: readonly string[]): Record<string, string> {
+  const ids = lists.flatMap((list) => list.split(",")).map((id) => id.trim().toUpperCase());
+  const unknown = ids.find((id) => !requirements.some((each) => each.id === id));
+  if (unknown !== undefined)
+    throw new UsageError(
+      `--known-failure "${unknown}" is not a requirement; --list prints the ids`,
+    );
+  return Object.fromEntries(ids.map((id) => [id, "accepted by --known-failure"]));
 }
 
 function countOf(option: string, text: string | undefined, least: number): number | undefined {

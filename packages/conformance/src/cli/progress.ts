@@ -1,6 +1,6 @@
 /** Shows a run's progress: each failure as it happens, and a status line or periodic log lines. */
 
-import { causeOf, otherViolated } from "../report/failure-groups.ts";
+import { causeOf } from "../report/failure-groups.ts";
 import type { RequirementReport } from "../report/report.ts";
 import { outcomeOf, outcomeWords } from "../report/verdict.ts";
 import type { Executor } from "../runner/executor.ts";
@@ -45,8 +45,8 @@ export function createProgress(
   let followed: Executor | undefined;
   let callsBefore = 0;
   let timer: NodeJS.Timeout | undefined;
-  /** The id of the first failure for each cause. */
-  const firstIds = new Map<string, string>();
+  /** The failures so far. */
+  let shown: RequirementReport[] = [];
 
   /** The tasks in progress, oldest first. */
   const running = new Set<Task>();
@@ -78,12 +78,14 @@ export function createProgress(
     if (command !== undefined) terminal.line(paint.dim(`    ${command}`));
   };
   const showFailure = (report: RequirementReport): void => {
-    const violated = otherViolated(report);
-    const ids = violated === undefined ? report.id : `${violated.id} (found by ${report.id})`;
+    const { id, violates = id, inSetUp } = report;
+    const own = inSetUp === true ? `while preparing ${id}` : id;
+    const ids = violates === id ? own : `${violates} (found by ${id})`;
     const head = `${subject}: ${paint.red("failed")} ${ids}`;
-    const firstId = firstIds.get(causeOf(report));
-    if (firstId !== undefined) return terminal.line(`${head} (same cause as ${firstId})`);
-    firstIds.set(causeOf(report), report.id);
+    const cause = causeOf(report, shown);
+    const first = shown.find((each) => causeOf(each, shown) === cause);
+    shown.push(report);
+    if (first !== undefined) return terminal.line(`${head} (same cause as ${first.id})`);
     terminal.line(`${head} ${report.message}`);
     showReplay(report);
   };
@@ -122,7 +124,7 @@ export function createProgress(
           done = 0;
           failed = 0;
           started = performance.now();
-          firstIds.clear();
+          shown = [];
           show();
           if (verbose) showNotApplicable(event.notApplicableReasons);
           timer = setInterval(show, terminal.isLive ? statusIntervalMs : logIntervalMs);

@@ -3,7 +3,7 @@
 import { kitVersion } from "../report/kit-version.ts";
 import { type Invocation, replayCommand } from "../report/replay-command.ts";
 import type { Report } from "../report/report.ts";
-import { verdictOf } from "../report/verdict.ts";
+import { verdictOf, verdictWithoutKnownFailures } from "../report/verdict.ts";
 import { makeReportDirectory, writeReports } from "../report/write-reports.ts";
 import { requirements } from "../requirements/index.ts";
 import { CannotRunError } from "../runner/results/cannot-run-error.ts";
@@ -160,6 +160,7 @@ async function conclude(
     terminal.line(line);
   }
   await withReportErrors(Promise.resolve(writing));
-  const { isConformant, isUndecided } = verdictOf(report);
+  const { isConformant, isUndecided } =
+    parsed.knownFailures === undefined ? verdictOf(report) : verdictWithoutKnownFailures(report);
   return isConformant ? 0 : isUndecided ? 2 : 1;
 }

@@ -14,6 +14,7 @@ const textFields: ReadonlySet<string> = new Set([
   "notes",
   "story",
   "text",
+  "warnings",
 ]);
 
 /** From now on, {@link redact} masks the secrets of this address. */

@@ -1,11 +1,6 @@
 /** The text that ends a run: the failures with their commands, a table of counts, the verdict. */
 
-import {
-  type FailureGroup,
-  groupFailures,
-  isSideEffect,
-  otherViolated,
-} from "../report/failure-groups.ts";
+import { type FailureGroup, groupFailures, noHeadline } from "../report/failure-groups.ts";
 import { replayCommand, wholeCommand } from "../report/replay-command.ts";
 import type { Report, RequirementReport, SubjectReport } from "../report/report.ts";
 import { describeSize, untestedLines } from "../report/run-size.ts";
@@ -67,26 +62,20 @@ function findings(report: Report, subject: SubjectReport, paint: Paint): string[
 function detail(
   report: Report,
   subject: SubjectReport,
-  { first, others }: FailureGroup,
+  { headline: named, first, others }: FailureGroup,
   paint: Paint,
 ): string[] {
-  // The sentence of whichever requirement hit a leak first would only mislead.
-  const isShared = isSideEffect(first) && others.length > 0;
-  const violated = otherViolated(first);
-  const heading = isShared
-    ? `${others.length + 1} requirements, for one cause`
-    : headline(violated ?? first);
+  const heading = named === undefined ? noHeadline : headline(named);
   const lines = [
     `  ${paint.red("failed")} ${paint.bold(heading)}`,
-    ...(violated === undefined ? [] : [`    found by ${first.id}: ${first.title}`]),
+    ...(named?.id === first.id ? [] : [`    found by ${first.id}: ${first.title}`]),
     `    ${first.message}`,
     ...traceLines(first).map((line) => `      ${line}`),
   ];
   if (first.provisional === true) {
     lines.push("    provisional: does not affect the verdict until the next major version");
   }
-  if (isShared) lines.push(`    in ${someIds([first, ...others])}`);
-  else if (others.length > 0) lines.push(`    same cause: ${someIds(others)}`);
+  if (others.length > 0) lines.push(`    same cause: ${someIds(others)}`);
   return [...lines, ...replayLine(report, subject, first, paint)];
 }
 
@@ -99,15 +88,27 @@ function otherResults(report: Report, subject: SubjectReport, paint: Paint): str
     const heading = group.length === 1 ? group.map(headline).join("") : someIds(group);
     lines.push(`  ${paint.yellow("skipped")} ${heading}`, `    ${message}`);
   }
-  for (const each of byOutcome.get("known-failure") ?? []) {
-    lines.push(`  ${paint.yellow("known failure")} ${headline(each)}`);
-    lines.push(`    ${each.reason}: ${each.message}`);
+  for (const [reason, group] of Map.groupBy(
+    byOutcome.get("known-failure") ?? [],
+    (r) => r.reason,
+  )) {
+    const heading = group.length === 1 ? group.map(headline).join("") : someIds(group);
+    lines.push(
+      `  ${paint.yellow("known failure")} ${heading}`,
+      `    ${reason}: ${group[0]?.message}`,
+    );
   }
   for (const each of byOutcome.get("inconclusive") ?? []) {
     lines.push(`  ${paint.yellow("inconclusive")} ${headline(each)}`, `    ${each.message}`);
     lines.push(...traceLines(each).map((line) => `      ${line}`));
     lines.push(...replayLine(report, subject, each, paint));
   }
+  const warned = subject.requirements.filter(({ warnings }) => warnings !== undefined);
+  if (warned.length > 0)
+    lines.push(
+      `  ${paint.yellow("warning")} ${someIds(warned)}`,
+      `    ${warned[0]?.warnings?.[0]}`,
+    );
   return lines;
 }
 
@@ -124,8 +125,8 @@ function replayLine(
 function nextSteps({ command }: Report, groups: readonly FailureGroup[], paint: Paint): string[] {
   const ids = groups
     .slice(0, detailedCauses)
-    .filter(({ first }) => !isSideEffect(first) && suite.some(({ id }) => id === first.id))
-    .flatMap(({ first }) => [otherViolated(first)?.id ?? [], first.id].flat());
+    .flatMap((group) => group.headline?.id ?? [])
+    .filter((id) => suite.some((each) => each.id === id));
   if (ids.length === 0 || command === undefined) return [];
   return [paint.dim(`  why, and where to look: ${command} explain ${[...new Set(ids)].join(" ")}`)];
 }

@@ -8,6 +8,7 @@ import {
   type SubjectReport,
 } from "../index.ts";
 import type { Mutant } from "./mutant.ts";
+import { groupFailures } from "../report/failure-groups.ts";
 
 /**
  * The share of applicable requirements that a mutant must pass. A mutant that fails more is too
@@ -28,6 +29,10 @@ export interface MutantOptions {
    * others. `whole` adds all that are not stress requirements. Default: `whole`.
    */
   readonly extent?: "named" | "whole" | undefined;
+  /** Run as `--quick` does. One requirement in `breaks` is then enough. Default: false. */
+  readonly quick?: boolean | undefined;
+  /** Accept an unlisted failure if the bug took effect in that check. Default: false. */
+  readonly allowSideEffects?: boolean | undefined;
 }
 
 /** One requirement that a mutant fails. */
@@ -50,6 +55,8 @@ export interface MutantVerdict {
   readonly kills: readonly MutantFailure[];
   /** Failures of requirements outside `breaks`. */
   readonly others: readonly MutantFailure[];
+  /** The requirement that heads the first failure in the report. */
+  readonly headline?: string | undefined;
   /** The number of checked requirements that it passed. */
   readonly passed: number;
   /** The number of requirements checked, excluding skipped ones. */
@@ -73,15 +80,17 @@ export async function judgeMutant(
   const isWhole = options.extent !== "named";
   // Any bug may fail a stress requirement, so the others would take most of the time for nothing.
   const isWanted = ({ id, isBroad }: Requirement): boolean =>
-    breaks.includes(id) || (isWhole && isBroad !== true);
+    breaks.includes(id) || (isWhole && (isBroad !== true || options.quick === true));
   const run = await runMutant(mutant, suite.filter(isWanted), options);
   const faults = run.report.errors.map((error) => `outside any requirement: ${error}`);
+  const survivals: string[] = [];
   const kills: MutantFailure[] = [];
   for (const id of breaks) {
     const fault = survival(mutant, id, run);
-    if (fault !== undefined) faults.push(fault);
-    else kills.push({ id, message: messageOf(run.outcomes.get(id)) });
+    if (fault === undefined) kills.push({ id, message: messageOf(run.outcomes.get(id)) });
+    else survivals.push(fault);
   }
+  if (options.quick !== true || kills.length === 0) faults.push(...survivals);
   const failed = [...run.outcomes].filter(([, { report }]) => report.status === "failed");
   const others = failed
     .filter(([id]) => !breaks.includes(id))
@@ -90,6 +99,7 @@ export async function judgeMutant(
   const isBroad = (id: string): boolean => run.outcomes.get(id)?.report.story !== undefined;
   const unnamed = others
     .filter(({ id }) => !mayFail.includes(id) && !isBroad(id))
+    .filter(({ id }) => options.allowSideEffects !== true || !run.reachedIn.has(id))
     .map(({ id }) => id);
   if (unnamed.length > 0) {
     // Repeat these, so that a timeout on a slow machine is not blamed on the mutant's description.
@@ -112,6 +122,7 @@ export async function judgeMutant(
     faults,
     kills,
     others,
+    headline: groupFailures(run.report.requirements)[0]?.headline?.id,
     passed,
     checked: checked.length,
     durationMs: Math.round(performance.now() - started),
@@ -141,6 +152,7 @@ async function runMutant(
     seed,
     timeoutMs,
     full: false,
+    quick: options.quick,
     repeatFailures: false,
     // A mutant's hang must count as a failure even on a slow machine.
     measureSlowness: () => undefined,

@@ -1,69 +1,97 @@
-/** Groups failures that appear to have the same cause, so that one bug is reported once. */
+/** Groups failures by the requirement that they violate, so that one bug is reported once. */
 
+import { foundations } from "../requirements/foundations.ts";
 import { requirements } from "../requirements/index.ts";
-import type { Requirement } from "../requirements/requirement.ts";
 import { decides } from "./provisional.ts";
-import type { RequirementReport } from "./report.ts";
+import type { RequirementReport, SelectedRequirement } from "./report.ts";
 
 /** Failures with one cause. */
 export interface FailureGroup {
-  /** The failure that is easiest to read: the one with the shortest trace. */
+  /** The requirement that names the bug. Undefined if none does, as for a leak in every check. */
+  readonly headline: SelectedRequirement | undefined;
+  /** The failure that is easiest to read: the one with the fewest calls. */
   readonly first: RequirementReport;
   readonly others: readonly RequirementReport[];
 }
 
-/** A quoted BackendError that reports a fault in the backend. Its reason follows the last colon. */
-const quotedFault = /\[(internal|corrupt|unavailable|timeout|permission_denied)\] (?:.*: )?(.+)$/;
+/** The heading of a group without a headline. */
+export const noHeadline: string = "A failure outside what the checks are about";
 
-/** Groups the failed results, with the shortest traces first. */
+/** Groups the failed results. Those that affect the verdict come first, then the shortest. */
 export function groupFailures(results: readonly RequirementReport[]): FailureGroup[] {
   const failed = results
     .filter(({ status }) => status === "failed")
-    .toSorted((a, b) => (a.story?.length ?? 0) - (b.story?.length ?? 0));
-  return [...Map.groupBy(failed, causeOf).values()].map(([first, ...others]) => ({
-    first: first as RequirementReport,
-    others,
-  }));
+    .toSorted((a, b) => Number(decides(b)) - Number(decides(a)) || lengthOf(a) - lengthOf(b));
+  // A failure that affects the verdict is never filed with one that does not.
+  const groups = Map.groupBy(failed, (each) => `${decides(each)} ${causeOf(each, results)}`);
+  return [...groups.values()].map((members) => groupOf(members, results));
 }
 
-/**
- * A key that is equal for failures with the same apparent cause. It affects only how failures are
- * shown. A failure that affects the verdict is never filed under one that does not.
- */
-export function causeOf(result: RequirementReport): string {
-  return `${decides(result)} ${signature(result)}`;
+/** A key that is equal for failures with the same cause, given the run's other results. */
+export function causeOf(
+  result: RequirementReport,
+  results: readonly RequirementReport[] = [],
+): string {
+  const { id, violates, origin } = rootOf(result, results);
+  return violates ?? origin ?? id;
+}
+
+/** Follows a failure to that of the requirement which it violates or is built on, and so on. */
+function rootOf(
+  result: RequirementReport,
+  results: readonly RequirementReport[],
+): RequirementReport {
+  const path = [result];
+  for (const step of path) {
+    const [next] = suspectsOf(step).flatMap((id) =>
+      results.filter((each) => each.id === id && each !== step && hasWrongAnswer(each)),
+    );
+    if (next !== undefined && !path.includes(next)) path.push(next);
+  }
+  return path.at(-1) ?? result;
+}
+
+/** The requirements whose bug would explain this failure, the most basic first. */
+export function suspectsOf(result: RequirementReport): readonly string[] {
+  const { id, violates = id } = result;
+  return hasWrongAnswer(result) ? [...(foundations[violates] ?? []), violates] : [];
+}
+
+function groupOf(
+  members: readonly RequirementReport[],
+  results: readonly RequirementReport[],
+): FailureGroup {
+  const shortest = members[0] as RequirementReport;
+  const ledBy = (first: RequirementReport, headline?: SelectedRequirement): FailureGroup => ({
+    headline,
+    first,
+    others: members.filter((each) => each !== first),
+  });
+  if (isSideEffect(shortest)) return ledBy(shortest, members.length === 1 ? shortest : undefined);
+  const { violates } = rootOf(shortest, results);
+  const violated = decides(shortest) ? requirements.find(({ id }) => id === violates) : undefined;
+  const holdsOtherwise = results.some(({ id, status }) => id === violates && status === "passed");
+  if (violated !== undefined && !holdsOtherwise && !violated.isBroad)
+    return ledBy(shortest, violated);
+  // The rule holds in its own check, so the bug lies in what these checks add, such as a crash.
+  const reached = members.filter(({ inSetUp }) => inSetUp !== true);
+  const specific = reached.find((each) => !isStress(each)) ?? reached[0];
+  return ledBy(specific ?? shortest, specific ?? violated);
+}
+
+function isStress({ id }: RequirementReport): boolean {
+  return requirements.some((each) => each.id === id && each.isBroad === true);
+}
+
+function lengthOf({ callCount, story }: RequirementReport): number {
+  return callCount ?? story?.length ?? 0;
+}
+
+function hasWrongAnswer({ failureKind }: RequirementReport): boolean {
+  return failureKind === "assertion" || failureKind === "rejection";
 }
 
 /** Whether the failure is unrelated to its requirement's sentence, as a leaked timer is. */
-export function isSideEffect({ failureKind }: RequirementReport): boolean {
+function isSideEffect({ failureKind }: RequirementReport): boolean {
   return failureKind === "leak" || failureKind === "stray" || failureKind === "close";
-}
-
-function signature(result: RequirementReport): string {
-  const { message = "", failureKind } = result;
-  // The first problem identifies it. For a leak, that includes the line where it was created.
-  const [firstProblem = message] = message.split("; ");
-  if (failureKind === "leak") return firstProblem;
-  if (isSideEffect(result)) return withoutNumbers(firstProblem);
-  const fault = quotedFault.exec(firstProblem);
-  if (fault !== null) return withoutNumbers(`${fault[1]} ${fault[2]}`);
-  return citedId(result) ?? withoutNumbers(message);
-}
-
-/** A scenario's message cites the requirement that was violated. */
-function citedId({ message = "", story }: RequirementReport): string | undefined {
-  return story === undefined ? undefined : /\b[A-Z]+-\d{3}\b/.exec(message)?.[0];
-}
-
-/**
- * The requirement that a failure violates, if that is not the one whose check found it. A scenario
- * compares everything with its model, so it can find a bug that has nothing to do with its topic.
- */
-export function otherViolated(result: RequirementReport): Requirement | undefined {
-  const id = result.status === "failed" && !isSideEffect(result) ? citedId(result) : undefined;
-  return id === result.id ? undefined : requirements.find((each) => each.id === id);
-}
-
-function withoutNumbers(text: string): string {
-  return text.replaceAll(/\d+/g, "#");
 }

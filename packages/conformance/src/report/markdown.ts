@@ -1,9 +1,9 @@
 /** Renders a report as Markdown, for a CI job summary or a comment. */
 
-import { groupFailures, otherViolated } from "./failure-groups.ts";
+import { type FailureGroup, groupFailures, noHeadline } from "./failure-groups.ts";
 import { pieces } from "./prose.ts";
 import { replayCommand } from "./replay-command.ts";
-import type { Report, RequirementReport, SubjectReport } from "./report.ts";
+import type { Report, SubjectReport } from "./report.ts";
 import { describeSize, untestedLines } from "./run-size.ts";
 import { traceLines } from "./trace-lines.ts";
 import {
@@ -68,10 +68,8 @@ function findings(report: Report, subject: SubjectReport): readonly string[] {
   );
   const items = [
     ...subject.errors.map((error) => `- **error**: ${code(error)}`),
-    ...groupFailures(subject.requirements).map((group) =>
-      finding(report, subject, group.first, group.others),
-    ),
-    ...others.map((each) => finding(report, subject, each, [])),
+    ...groupFailures(subject.requirements).map((group) => finding(report, subject, group)),
+    ...others.map((each) => finding(report, subject, { headline: each, first: each, others: [] })),
     ...untestedLines(subject).map((line) => `- **note**: ${code(line)}`),
   ];
   return items.length === 0 ? [] : ["", `## ${code(subject.name)}`, "", ...items];
@@ -80,16 +78,13 @@ function findings(report: Report, subject: SubjectReport): readonly string[] {
 function finding(
   report: Report,
   subject: SubjectReport,
-  requirement: RequirementReport,
-  sameCause: readonly RequirementReport[],
+  { headline, first: requirement, others: sameCause }: FailureGroup,
 ): string {
   const { id, provisional, status, message, reason } = requirement;
-  const violated = otherViolated(requirement) ?? requirement;
-  const { level, title } = violated;
   const isRepeated = status === "failed" || requirement.notJudged === true;
   const replay = isRepeated ? replayCommand(report, [subject], id) : undefined;
   const notes = [
-    ...(violated === requirement ? [] : [`found by ${code(id)}: ${prose(requirement.title)}`]),
+    ...(headline?.id === id ? [] : [`found by ${code(id)}: ${prose(requirement.title)}`]),
     ...(reason === undefined ? [] : [`known: ${code(reason)}`]),
     ...(message === undefined ? [] : [code(message)]),
     ...traceLines(requirement).map(code),
@@ -98,8 +93,10 @@ function finding(
       : [`same cause: ${sameCause.map((each) => code(each.id)).join(", ")}`]),
     ...(replay === undefined ? [] : [code(replay)]),
   ];
-  const kind = provisional === true ? `${level}, provisional` : level;
-  const head = `- **${outcomeWords[outcomeOf(requirement)]}** ${code(violated.id)} ${kind}: ${prose(title)}`;
+  const mark = provisional === true ? ", provisional" : "";
+  const heading =
+    headline && `${code(headline.id)} ${headline.level}${mark}: ${prose(headline.title)}`;
+  const head = `- **${outcomeWords[outcomeOf(requirement)]}** ${heading ?? noHeadline}`;
   // A trailing backslash is a hard line break.
   return [head, ...notes].join("\\\n  ");
 }

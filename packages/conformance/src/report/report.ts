@@ -44,10 +44,20 @@ export interface RequirementReport {
   readonly notApplicable?: true;
   /** The kind of the first problem, if the check failed. */
   readonly failureKind?: FailureKind;
+  /** The requirement that the failed assertion enforces, if that may differ from this one. */
+  readonly violates?: string;
+  /** Where the failure arose: an assertion, an error or a leak. Only compare it with others. */
+  readonly origin?: string;
+  /** The number of calls, hooks and events on the store up to the failure. */
+  readonly callCount?: number;
+  /** Set if the check failed before it reached what the requirement is about. */
+  readonly inSetUp?: true;
   /** Set if the check failed, and passed when it was repeated alone. The failure still counts. */
   readonly passedAlone?: true;
   /** Remarks, for example that a time limit cut the check short. */
   readonly notes?: readonly string[];
+  /** The notes that point to a likely bug, such as a reload that no fault explains. */
+  readonly warnings?: readonly string[];
   /** Milliseconds spent opening the store and running the check. */
   readonly durationMs: number;
   /** Why it failed or was skipped, in one line. */

@@ -29,7 +29,9 @@ export function untestedLines(subject: SubjectReport): string[] {
   // The user wrote no subject, so the names of its hooks need an explanation.
   const hasNoSubjectFile = (address ?? program) !== undefined && notJudged.length > 0;
   const advice = hasNoSubjectFile
-    ? ["these optional hooks can be supplied by a subject file; see docs/conformance.md"]
+    ? [
+        "these optional hooks can be supplied by a subject file; see the Subject type in @engenho/conformance",
+      ]
     : [];
   return [...notJudged.map((line) => `not tested: ${line}`), ...advice, ...remarkLines];
 }

@@ -11,6 +11,7 @@ import {
   type RequirementStatus,
   type SubjectReport,
 } from "./report.ts";
+import { summarizeProfiles } from "./summarize-profiles.ts";
 
 /** A requirement's status, with a separate value for each reason for `skipped`. */
 export type Outcome = RequirementStatus | "inconclusive" | "not-run" | "not-applicable";
@@ -86,13 +87,33 @@ export function verdictOf(report: Report): Verdict {
     };
   }
   if (isUndecided(report)) return undecided(`Inconclusive${scope}`, wanting);
+  const hasKnown = wanting.some(({ requirements }) =>
+    requirements.some(({ status }) => status === "known-failure"),
+  );
+  const isPartial = hasKnown && verdictWithoutKnownFailures(report).isConformant;
   return {
     isConformant: false,
     isUndecided: false,
-    words: `Not conformant${scope}`,
+    words: isPartial ? `Partial${scope}, with only known failures` : `Not conformant${scope}`,
     // A stopped run says nothing about the subjects that it did not finish.
     subjects: report.stopped === undefined ? wanting : failing,
   };
+}
+
+/** The verdict if every known failure had passed. It decides the status with `--known-failure`. */
+export function verdictWithoutKnownFailures(report: Report): Verdict {
+  const subjects = report.subjects.map((subject) => {
+    const requirements = subject.requirements.map((each): RequirementReport =>
+      each.status === "known-failure" ? { ...each, status: "passed" } : each,
+    );
+    const summaries = summarizeProfiles(
+      requirements,
+      subject.errors.length > 0,
+      report.requirements,
+    );
+    return { ...subject, requirements, profiles: summaries };
+  });
+  return verdictOf({ ...report, subjects });
 }
 
 function hasFailed({ requirements, errors }: SubjectReport): boolean {

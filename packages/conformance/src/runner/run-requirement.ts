@@ -22,6 +22,7 @@ import { NotApplicableSignal, SkipSignal } from "./results/skip-signal.ts";
 import { grantedHandles, handleLimit } from "./admission.ts";
 import { hasOwnStores } from "./own-stores.ts";
 import { findLeaks } from "./leaks/find-leaks.ts";
+import { originOf } from "./results/failure-origin.ts";
 
 /** How long each `close` and `cleanup` may hang after a run is stopped. */
 const cancelTimeoutMs = 10_000;
@@ -58,6 +59,10 @@ export async function checkRequirement(
     } catch (error) {
       checked.addError(error, calls.timeouts, measureSlowness);
       checked.failedAt = calls.history.positionOf(causeChain(error));
+      const entries = checked.failedAt.store?.entries ?? [];
+      const hasNotOpened =
+        entries.length === 1 && entries[0]?.name === "open" && entries[0].isRejected;
+      if (hasNotOpened) checked.attribution = { ...checked.attribution, inSetUp: true };
     }
   };
 
@@ -97,7 +102,14 @@ export async function checkRequirement(
   }
   findings.addJudgements(calls.history);
   // A check that timed out may still be running, so its handles are not leaks.
-  if (ending !== timedOut) findings.add("leak", await findLeaks(scope, () => stores.openFiles()));
+  if (ending !== timedOut) {
+    const leaks = await findLeaks(scope, () => stores.openFiles());
+    findings.add(
+      "leak",
+      leaks.map((leak) => `leaked ${leak}: still there after close()`),
+      leaks[0],
+    );
+  }
   findStrayErrors(scope, findings);
   scope.ended = true;
   forgetHandles(scope);
@@ -107,11 +119,13 @@ export async function checkRequirement(
   const removal = await stores.remove();
   if (findings.problems.length === 0) findings.add("error", removal);
 
+  const warnings = [...calls.history.judgements.notes.values()];
   const report: RequirementReport = {
     ...describeRequirement(requirement),
     durationMs,
     ...resultOf(findings, message || findings.summary(), seed),
     ...traced,
+    ...(warnings.length > 0 && { warnings }),
     ...(findings.notes.size > 0 && { notes: [...findings.notes] }),
   };
   const details = findings.details.length === 0 ? undefined : findings.details.join("\n");
@@ -127,7 +141,10 @@ export async function checkRequirement(
  * The calls that led to a failure or an inconclusive timeout: an excerpt for the report, and all of
  * them for the details.
  */
-function traceCalls(findings: Findings, stores: OpenStores): Pick<RequirementReport, "calls"> {
+function traceCalls(
+  findings: Findings,
+  stores: OpenStores,
+): Pick<RequirementReport, "calls" | "callCount"> {
   const { failedAt, problems, inconclusive } = findings;
   if (failedAt === undefined || (problems.length === 0 && inconclusive === undefined)) return {};
   const lines = historyLines(failedAt);
@@ -138,7 +155,10 @@ function traceCalls(findings: Findings, stores: OpenStores): Pick<RequirementRep
   if (calls.length < lines.length) {
     findings.details.push(["All calls:", ...lines.map(({ text }) => text)].join("\n"));
   }
-  return { calls: calls.map((call) => ({ ...call, text: stores.withoutPaths(call.text) })) };
+  return {
+    callCount: lines.reduce((sum, { count }) => sum + count, 0),
+    calls: calls.map((call) => ({ ...call, text: stores.withoutPaths(call.text) })),
+  };
 }
 
 async function unlessAborted(
@@ -239,7 +259,7 @@ function createContext(
 
 function findStrayErrors(scope: RequirementScope, findings: Findings): void {
   for (const error of scope.strayErrors) {
-    findings.add("stray", [`uncaught error: ${errorLine(error)}`]);
+    findings.add("stray", [`uncaught error: ${errorLine(error)}`], originOf(error));
     findings.details.push(errorDetails(error));
   }
 }
@@ -251,7 +271,14 @@ function resultOf(findings: Findings, message: string, seed: number): Result {
   if (findings.inconclusive !== undefined) return { status: "skipped", notJudged: true, message };
   const [failureKind] = findings.kinds;
   if (failureKind !== undefined) {
-    return { status: "failed", message, failureKind, ...findings.trace, seed };
+    return {
+      status: "failed",
+      message,
+      failureKind,
+      ...findings.attribution,
+      ...findings.trace,
+      seed,
+    };
   }
   if (findings.skipped !== undefined) return { status: "skipped", message: findings.skipped };
   if (findings.notApplicable !== undefined) {

@@ -64,9 +64,10 @@ export function applicable(
 export function staleKnownFailures(
   prepared: PreparedSubject,
   suite: readonly Requirement[],
+  knownFailures: Readonly<Record<string, string>> = prepared.subject.knownFailures ?? {},
 ): string[] {
   const applying = applicable(suite, prepared);
-  return Object.keys(prepared.subject.knownFailures ?? {}).flatMap((id) => {
+  return Object.keys(knownFailures).flatMap((id) => {
     const isListed = (requirement: Requirement): boolean => requirement.id === id;
     if (applying.some(isListed)) return [];
     const why = suite.some(isListed)
@@ -84,7 +85,7 @@ export async function runSubject(
   const { errors, observe, selected } = run;
   const { name } = prepared.subject;
   const started = performance.now();
-  errors.push(...staleKnownFailures(prepared, run.suite));
+  errors.push(...staleKnownFailures(prepared, run.suite, run.knownFailures));
   const chosen = applicable(selected, prepared);
   const unmet = selected.flatMap((each) => {
     const reason = whyNotApplicable(each, prepared.capabilities, prepared.subject);

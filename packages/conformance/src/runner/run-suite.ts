@@ -26,6 +26,8 @@ export interface RunOptions extends Selection, CheckOptions {
   readonly bail?: boolean | undefined;
   /** Repeat failures alone at the end, and set `passedAlone` if they then pass. Default: true. */
   readonly repeatFailures?: boolean | undefined;
+  /** Accepted bugs of every subject, in addition to its own `knownFailures`. */
+  readonly knownFailures?: Readonly<Record<string, string>> | undefined;
   /** Stops the run. The report then has the results so far, and marks the rest as not run. */
   readonly signal?: AbortSignal | undefined;
 }
@@ -87,6 +89,7 @@ export async function runSuiteOn(
         executor,
         signal: options.signal ?? new AbortController().signal,
         bail: options.bail === true ? bail : undefined,
+        knownFailures: { ...options.knownFailures, ...prepared.subject.knownFailures },
         repeatsFailures: options.repeatFailures ?? true,
         observe: options.observe ?? (() => {}),
         errors,

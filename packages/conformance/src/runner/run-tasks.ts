@@ -8,9 +8,10 @@ import { Admission, handleLimit } from "./admission.ts";
 import type { CheckSettings } from "./check-settings.ts";
 import type { Executor } from "./executor.ts";
 import { isDisturbed, Repeats } from "./repeats.ts";
-import { applyKnownFailures, combine, notRun, type RequirementOutcome } from "./results/outcome.ts";
+import { combine, notRun, type RequirementOutcome } from "./results/outcome.ts";
 import { schedule, type Task } from "./schedule.ts";
 import type { PreparedSubject } from "./subject/prepare-subject.ts";
+import { applyKnownFailures } from "./results/known-failures.ts";
 
 export interface TaskRun {
   readonly settings: CheckSettings;
@@ -21,6 +22,8 @@ export interface TaskRun {
   readonly bail: AbortController | undefined;
   /** Whether to find out if a failure also occurs alone. */
   readonly repeatsFailures: boolean;
+  /** Those of the subject and of the options. */
+  readonly knownFailures: Readonly<Record<string, string>>;
 }
 
 /** The progress of one requirement, whose scenarios may be separate tasks. */
@@ -35,7 +38,7 @@ interface Progress {
 export async function runTasks(
   prepared: PreparedSubject,
   requirements: readonly Requirement[],
-  { settings, executor, signal, bail, repeatsFailures }: TaskRun,
+  { settings, executor, signal, bail, repeatsFailures, knownFailures }: TaskRun,
   onEnd: (outcome: RequirementOutcome) => void,
 ): Promise<RequirementReport[]> {
   const tasks = schedule(requirements, settings.lives, {
@@ -47,8 +50,13 @@ export async function runTasks(
     states.set(requirement, { tasksLeft: own.length, outcome: undefined, finished });
   }
   const stateOf = (task: Task): Progress => states.get(task.requirement) as Progress;
-  const reports = (): RequirementReport[] =>
-    requirements.map((each) => (states.get(each)?.outcome ?? notRun(each)).report);
+  const outcomes = (): RequirementOutcome[] =>
+    requirements.map((each) => states.get(each)?.outcome ?? notRun(each));
+  const judged = (outcome: RequirementOutcome): RequirementOutcome => {
+    const results = [...states.values()].flatMap((state) => state.outcome?.report ?? []);
+    return applyKnownFailures(outcome, { knownFailures }, results);
+  };
+  const reports = (): RequirementReport[] => outcomes().map((each) => judged(each).report);
 
   const execute = async (task: Task, cancel: AbortSignal): Promise<RequirementOutcome> =>
     cancel.aborted ? notRun(task.requirement) : await executor.run(prepared, task, cancel);
@@ -63,10 +71,10 @@ export async function runTasks(
     if (state.tasksLeft > 0 && result.report.status !== "failed") return;
 
     state.finished.abort();
-    state.outcome = applyKnownFailures(state.outcome, prepared.subject);
-    if (state.outcome.report.notRun === true) return;
-    onEnd(state.outcome);
-    if (failsRun(state.outcome.report)) bail?.abort();
+    const outcome = judged(state.outcome);
+    if (outcome.report.notRun === true) return;
+    onEnd(outcome);
+    if (failsRun(outcome.report)) bail?.abort();
   };
 
   const hasCompany = tasks.length > 1;
@@ -80,7 +88,12 @@ export async function runTasks(
   };
   const handles = handleLimit(prepared.subject, settings.maxHandles);
   const admission = new Admission({ checks: executor.concurrency, handles });
-  await Promise.all(tasks.map((task) => admission.run(task.requirement, () => runTask(task))));
+  // Known failures go first, so that the failures which they cover are recognized at once.
+  const { known = [], rest = [] } = Object.groupBy(tasks, ({ requirement }) =>
+    Object.hasOwn(knownFailures, requirement.id) ? "known" : "rest",
+  );
+  for (const phase of [known, rest])
+    await Promise.all(phase.map((task) => admission.run(task.requirement, () => runTask(task))));
 
   const repeats = new Repeats(settings.timeoutMs);
   for (const [task, first] of disturbed)

@@ -7,6 +7,7 @@ import { Model } from "./model.ts";
 import type { Scenario } from "./scenario.ts";
 import { Watches } from "./watches.ts";
 import { settleWithin } from "../runner/timing/deadline.ts";
+import { enforcing } from "../runner/results/violations.ts";
 
 /** Closes every handle, and checks that the watches end: with an error if the store has failed. */
 export async function closeHandles(scenario: Scenario, isFailed = false): Promise<void> {
@@ -31,9 +32,13 @@ export async function closeAndReopen(scenario: Scenario, isFailed = false): Prom
   await reopenClosed(scenario);
   const ref = scenario.population.refs[0] as ResourceRef;
   const late = closed.get(ref, scenario.bodies.fullestFormat(ref.kind));
-  await scenario.assertRejected("get on a closed handle (CORE-112)", late, ["closed"]);
+  await enforcing("CORE-112", () =>
+    scenario.assertRejected("get on a closed handle (CORE-112)", late, ["closed"]),
+  );
   // A second close must not write or unlock anything, because the new handle owns the store now.
-  await scenario.awaitCall("close on a closed handle (CORE-003)", closed.close());
+  await enforcing("CORE-003", () =>
+    scenario.awaitCall("close on a closed handle (CORE-003)", closed.close()),
+  );
 }
 
 /** Closes and removes the store. */

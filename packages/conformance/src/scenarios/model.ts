@@ -10,7 +10,7 @@ import {
   type Revision,
   type StoreBackend,
 } from "@engenho/sdk";
-import { fail } from "../checkers/assertions.ts";
+import { violate } from "../checkers/assertions.ts";
 import type { Entry } from "./bodies.ts";
 import { describeReference } from "./references.ts";
 
@@ -102,11 +102,13 @@ export class Model {
     if (change.revision === revision) return;
     const what = describeReference((change.entry as Entry).ref);
     if (change.revision !== undefined)
-      fail(
+      violate(
+        "CORE-040",
         `${source}: ${what} has revision ${revision}, but an earlier result reported ${change.revision} for the same write (CORE-040)`,
       );
     if (typeof revision !== "string" || revision === "")
-      fail(
+      violate(
+        "CORE-040",
         `${what} has revision ${JSON.stringify(revision)}; expected a non-empty string (CORE-040)`,
       );
     const history = this.history(key);
@@ -117,7 +119,8 @@ export class Model {
       (each, i) => each.revision !== revision || (i >= built && i < index),
     );
     if (!isNew)
-      fail(
+      violate(
+        "CORE-043",
         `${what} was changed but has revision ${revision}, which it already had before the change (CORE-043)`,
       );
     change.revision = revision;

@@ -4,13 +4,18 @@ import { BackendError, type ResourceRef, type StoreBackend, type WatchEvent } fr
 import { fail, rejection, show } from "../checkers/assertions.ts";
 import { WatchRecorder } from "../checkers/watch-recorder.ts";
 import { blaming } from "../runner/history/suspects.ts";
-import { withRecoveryTimeout, withResultTimeout } from "../runner/timing/result-timeout.ts";
-import { isSkip } from "../runner/results/skip-signal.ts";
+import {
+  withRecoveryTimeout,
+  withResultTimeout,
+  LimitError,
+} from "../runner/timing/result-timeout.ts";
+import { isSkip, InconclusiveSignal } from "../runner/results/skip-signal.ts";
 import type { OpenWatch, ReaderGroup, SavedCursor, WatchRequest } from "./open-watch.ts";
 import { Random } from "./random.ts";
 import { describeReference } from "./references.ts";
 import type { WatchHost } from "./watch-host.ts";
 import { type ShownRevision, WatchReplica } from "./watch-replica.ts";
+import { enforcing, attribute } from "../runner/results/violations.ts";
 
 /** An event, and the result of a `get` made right after it. */
 interface Received {
@@ -103,7 +108,9 @@ export class Reader {
   async settle(leastResets = 0): Promise<void> {
     await this.#catchUp(leastResets, (event, missing) => {
       const what = `${this.name} did not deliver ${missing} (WATCH-034; ${this.#replica.progress()})`;
-      return withResultTimeout(event, what, 1 / 3).catch((limit: unknown) => this.#probe(limit));
+      return enforcing("WATCH-034", () => withResultTimeout(event, what, 1 / 3)).catch(
+        (limit: unknown) => this.#probe(limit),
+      );
     });
   }
 
@@ -136,7 +143,15 @@ export class Reader {
         );
       const { promise, resolve } = Promise.withResolvers<void>();
       this.#wake = resolve;
-      await waitFor(promise, missing);
+      await waitFor(promise, missing).catch((error: unknown) => {
+        const isLimit = error instanceof LimitError || error instanceof InconclusiveSignal;
+        if (!isLimit || !this.#replica.hasSkippedChange) throw error;
+        const message = `${this.name} did not deliver ${missing}, although it has delivered later writes`;
+        throw attribute(
+          new LimitError(message, error instanceof LimitError ? error.limitMs : Infinity),
+          "WATCH-034",
+        );
+      });
     }
   }
 
@@ -159,7 +174,9 @@ export class Reader {
   /** Waits for the iteration to end, and returns the error that it rejected with, if any. */
   async ended(): Promise<unknown> {
     this.hold(false);
-    await withResultTimeout(this.#reading, `${this.name}: its iteration did not end (WATCH-022)`);
+    await enforcing("WATCH-022", () =>
+      withResultTimeout(this.#reading, `${this.name}: its iteration did not end (WATCH-022)`),
+    );
     return this.#end?.error;
   }
 

@@ -65,6 +65,7 @@ export async function runScenario(
   const selection = steps.map(({ index, size }) => `${index}x${size}`).join(",");
   throw Object.assign(new ScenarioError(errorLine(error), trace, `${number}:${selection}`), {
     cause: error,
+    inSetUp: steps.every(({ isSetUp }) => isSetUp) && !script.every(({ isSetUp }) => isSetUp),
   });
 }
 

@@ -21,8 +21,8 @@ import {
   assertReference,
   assertRejects,
   assertResolves,
-  fail,
   show,
+  violate,
 } from "../checkers/assertions.ts";
 import { throughHandle } from "../checkers/through-handle.ts";
 import { fixturesOf } from "../fixtures/fixtures.ts";
@@ -41,6 +41,7 @@ import type { Random } from "./random.ts";
 import { describeReference, populate, type Population } from "./references.ts";
 import type { WatchHost } from "./watch-host.ts";
 import { Watches } from "./watches.ts";
+import { enforcing } from "../runner/results/violations.ts";
 
 /** A snapshot and the entries in it. */
 export interface TakenSnapshot {
@@ -307,8 +308,12 @@ export class Scenario implements WatchHost {
     const error = await withResultTimeout(rejected, `${what} did not settle`, 0.7);
     // Generated values count up from 1,000,000.
     if (this.isStress && /value\W{1,6}1000\d{2}/.test(`${error.message} ${String(error.cause)}`))
-      fail(`${what}: the error contains a value from a manifest (CORE-092): ${error.message}`);
-    if (this.isStress && error.code !== "locked") assertComplete(error, this.backend.name, what);
+      violate(
+        "CORE-092",
+        `${what}: the error contains a value from a manifest (CORE-092): ${error.message}`,
+      );
+    if (this.isStress && error.code !== "locked")
+      enforcing("CORE-091", () => assertComplete(error, this.backend.name, what));
     return error;
   }
 
@@ -352,7 +357,9 @@ export class Scenario implements WatchHost {
     const wasIntact = body.equals(entry.body);
     const copy = Buffer.from(body.fill("overwritten by the caller "));
     const assertIntact = (): void =>
-      assert(wasIntact && body.equals(copy), "apply modified the caller's buffer (CORE-047)");
+      enforcing("CORE-047", () =>
+        assert(wasIntact && body.equals(copy), "apply modified the caller's buffer (CORE-047)"),
+      );
     return this.overwrites ? awaitedLater(call.finally(assertIntact)) : call;
   }
 
@@ -387,7 +394,9 @@ export class Scenario implements WatchHost {
   async restore({ bytes, entries, text }: TakenSnapshot): Promise<void> {
     const body = Buffer.from(bytes);
     await this.awaitLongCall(`restore of ${text}`, this.backend.restore(body), entries.size);
-    assertBytes(body, bytes, "restore modified the caller's buffer (SNAP-012)");
+    enforcing("SNAP-012", () =>
+      assertBytes(body, bytes, "restore modified the caller's buffer (SNAP-012)"),
+    );
     this.overwriteBody({ body });
     this.model.restore(entries);
   }
@@ -410,7 +419,8 @@ export class Scenario implements WatchHost {
     const expected = present === undefined ? "created" : isSame ? "unchanged" : "replaced";
     if (operation !== expected) {
       const reason = describeStored(present?.entry, entry);
-      fail(
+      violate(
+        "CORE-040",
         `${what} (CORE-040): operation: expected "${expected}", got ${show(operation)}; ${reason}`,
       );
     }

@@ -15,6 +15,7 @@ import { assertManifestKept } from "../checkers/kept-fields.ts";
 import { fixturesOf } from "../fixtures/fixtures.ts";
 import { keepsBytes } from "../fixtures/kind-capabilities.ts";
 import type { Entry } from "./bodies.ts";
+import { enforcing } from "../runner/results/violations.ts";
 
 const isText = (format: ResourceFormat | undefined): boolean =>
   format === "yaml" || format === "json";
@@ -47,15 +48,23 @@ export function assertShows(
   assertEqual(read.format, format, `${what}: format`);
   if (!keepsBytes(backend.capabilities, ref.kind)) {
     const applied = { format, body: payload };
-    if (format === entry.format) assertManifestKept(backend, applied, read, `${what} (CORE-019)`);
-    else assertEqual(fixturesOf(backend).valueOf(read), entry.value, `${what}: value (CORE-019)`);
-  } else if (format === "native") assertBytes(read.body, envelope, `${what} (CORE-064)`);
-  else if (format === entry.format) assertSamePayload(entry, read.body, `${what} (CORE-061)`);
+    if (format === entry.format)
+      enforcing("CORE-019", () => assertManifestKept(backend, applied, read, `${what} (CORE-019)`));
+    else
+      enforcing("CORE-019", () =>
+        assertEqual(fixturesOf(backend).valueOf(read), entry.value, `${what}: value (CORE-019)`),
+      );
+  } else if (format === "native")
+    enforcing("CORE-064", () => assertBytes(read.body, envelope, `${what} (CORE-064)`));
+  else if (format === entry.format)
+    enforcing("CORE-061", () => assertSamePayload(entry, read.body, `${what} (CORE-061)`));
   else if (!isKnown(translations.get(entry), read.body)) {
-    assertSameValue(
-      parsed(format, read.body),
-      parsed(entry.format, payload),
-      `${what}, translated from ${entry.format} (CORE-062): `,
+    enforcing("CORE-062", () =>
+      assertSameValue(
+        parsed(format, read.body),
+        parsed(entry.format, payload),
+        `${what}, translated from ${entry.format} (CORE-062): `,
+      ),
     );
     translations.set(entry, new Uint8Array(read.body));
   }

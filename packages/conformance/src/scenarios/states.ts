@@ -10,7 +10,7 @@ import {
   type ResourceRef,
   type Revision,
 } from "@engenho/sdk";
-import { assertBytes, fail, show } from "../checkers/assertions.ts";
+import { assertBytes, fail, show, violate } from "../checkers/assertions.ts";
 import { blaming, treatAsReadFromStore, treatAsResult } from "../runner/history/suspects.ts";
 import { describeStates, type Entry } from "./bodies.ts";
 import { keyPrefix, refOf, snapshotOf } from "./model.ts";
@@ -19,6 +19,7 @@ import { describeReference } from "./references.ts";
 import type { Scenario } from "./scenario.ts";
 import { showsEntry } from "./shows-entry.ts";
 import { describeOrigin } from "./versions.ts";
+import { enforcing } from "../runner/results/violations.ts";
 
 /** A store's contents, by key. */
 export type State = ReadonlyMap<string, Entry>;
@@ -138,7 +139,9 @@ export async function assertCrashImage(
   }
   await left.discard();
   scenario.openImages--;
-  assertAmong(scenario, { what, items, isInstant }, states);
+  enforcing(by === "crash" ? "CORE-102" : "CORE-105", () =>
+    assertAmong(scenario, { what, items, isInstant }, states),
+  );
 }
 
 /** Fails unless a list or snapshot has exactly these resources, in this order. */
@@ -150,7 +153,8 @@ export function assertListed(
 ): void {
   const malformed = items.findIndex((item) => typeof item?.ref?.name !== "string");
   if (malformed >= 0) {
-    fail(
+    violate(
+      cited.contents,
       `${what} (${cited.contents}): expected ${plural(expected.length, "item")}, got ${items.length}, and item ${malformed + 1} is not a resource: ${show(items[malformed])}`,
     );
   }
@@ -163,10 +167,13 @@ export function assertListed(
   const place = `at item ${at + 1} (${expected.length} expected, ${items.length} found)`;
   const head = `${what} (${cited.contents})`;
   if (should !== "" && !found.includes(should))
-    fail(`${head}: ${name(should)} is missing, ${place}`);
-  if (!wanted.includes(is)) fail(`${head}: ${name(is)} should not be listed, ${place}`);
-  if (found.indexOf(is) < at) fail(`${head}: ${name(is)} appears twice, ${place}`);
-  fail(
+    violate(cited.contents, `${head}: ${name(should)} is missing, ${place}`);
+  if (!wanted.includes(is))
+    violate(cited.contents, `${head}: ${name(is)} should not be listed, ${place}`);
+  if (found.indexOf(is) < at)
+    violate(cited.contents, `${head}: ${name(is)} appears twice, ${place}`);
+  violate(
+    cited.order,
     `${what} (${cited.order}) is out of order: expected ${name(should)} before ${name(is)}, got the reverse, ${place}`,
   );
 }
@@ -177,10 +184,17 @@ export function assertSnapshot(scenario: Scenario, bytes: Uint8Array): void {
   if (Buffer.compare(bytes, snapshotOf(entries.values())) === 0) return;
   const what = `a snapshot of ${plural(entries.size, "resource")}`;
   if (/^o|overwritten by/.test(Buffer.from(bytes).toString()))
-    fail(`${what} contains bytes from a buffer that the caller overwrote (SNAP-012)`);
+    violate(
+      "SNAP-012",
+      `${what} contains bytes from a buffer that the caller overwrote (SNAP-012)`,
+    );
   const items = itemsOf(bytes);
   const cited = { contents: "SNAP-002", order: "SNAP-002" };
   assertListed(items, scenario.model.refs().toSorted(compareReferences), what, cited);
-  assertAmong(scenario, { what: `${what} (SNAP-002)`, items, isInstant: true }, [entries]);
-  assertBytes(bytes, encodeSnapshot(decodeSnapshot(bytes)), `${what} (SNAP-002): CBOR encoding`);
+  enforcing("SNAP-002", () =>
+    assertAmong(scenario, { what: `${what} (SNAP-002)`, items, isInstant: true }, [entries]),
+  );
+  enforcing("SNAP-002", () =>
+    assertBytes(bytes, encodeSnapshot(decodeSnapshot(bytes)), `${what} (SNAP-002): CBOR encoding`),
+  );
 }

@@ -16,6 +16,8 @@ export interface Step {
   readonly size: number;
   /** Whether the requirement counts as tested even if the backend cannot run this step. */
   readonly isOptional?: true;
+  /** Whether it only fills, watches or reads the store, as most scripts do. */
+  readonly isSetUp?: true;
 }
 
 /** A sequence of steps. */
@@ -32,6 +34,11 @@ export function step(run: (scenario: Scenario, random: Random) => Promise<void>)
  */
 export function sizedStep(size: number, run: Step["run"]): Step {
   return { run, size };
+}
+
+/** A step that prepares or reads the store for the steps that a requirement is about. */
+export function setUpStep(run: (scenario: Scenario, random: Random) => Promise<void>): Step {
+  return { ...step(run), isSetUp: true };
 }
 
 /** Marks a step that adds coverage but is not what the requirement is about. */

@@ -7,7 +7,7 @@ import {
   type ResourceRef,
   type StoreBackend,
 } from "@engenho/sdk";
-import { assertEqual, fail } from "../checkers/assertions.ts";
+import { assertEqual, violate } from "../checkers/assertions.ts";
 import { eventually } from "../checkers/eventually.ts";
 import { snapshots } from "../fixtures/snapshot-capabilities.ts";
 import { refOf } from "./model.ts";
@@ -17,6 +17,7 @@ import type { Scenario } from "./scenario.ts";
 import { formatShown } from "./shows-entry.ts";
 import { assertListed, assertSnapshot } from "./states.ts";
 import { assertShowsVersion } from "./versions.ts";
+import { enforcing } from "../runner/results/violations.ts";
 
 /** Switches to a handle, once it shows what was written through the others. */
 export async function useHandle(scenario: Scenario, handle: StoreBackend): Promise<void> {
@@ -94,7 +95,10 @@ export async function verifyList(
     scenario.others.length === 0
   ) {
     if (BigInt(position) < highest)
-      fail(`${what} has position ${position}, but an earlier list had ${highest} (CORE-079)`);
+      violate(
+        "CORE-079",
+        `${what} has position ${position}, but an earlier list had ${highest} (CORE-079)`,
+      );
     model.positions.set(kind + scope, BigInt(position));
   }
   const expected = model.listed(kind, namespace);
@@ -144,11 +148,17 @@ export async function verifyCounts(scenario: Scenario): Promise<void> {
 function assertCounts({ backend, model, watches }: Scenario): void {
   const resources = model.present.size;
   const subscribers = watches.countOf(backend);
-  assertEqual(backend.resourceCount(), resources, "resourceCount (CORE-076)");
-  assertEqual(backend.subscriberCount(), subscribers, "subscriberCount (WATCH-026)");
+  enforcing("CORE-076", () =>
+    assertEqual(backend.resourceCount(), resources, "resourceCount (CORE-076)"),
+  );
+  enforcing("WATCH-026", () =>
+    assertEqual(backend.subscriberCount(), subscribers, "subscriberCount (WATCH-026)"),
+  );
   const { counts, state } = backend.diagnostics();
   const expected = { ...counts, state: "open", resources, subscribers, damaged: 0 };
-  assertEqual({ ...counts, state }, expected, "diagnostics (CORE-008)");
+  enforcing("CORE-008", () =>
+    assertEqual({ ...counts, state }, expected, "diagnostics (CORE-008)"),
+  );
 }
 
 /**

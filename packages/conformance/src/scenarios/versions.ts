@@ -1,7 +1,7 @@
 /** Identifies an unexpected body as another version of its resource. */
 
 import { referenceKey, type Resource, type ResourceFormat, type StoreBackend } from "@engenho/sdk";
-import { fail, show } from "../checkers/assertions.ts";
+import { show, violate } from "../checkers/assertions.ts";
 import type { Entry } from "./bodies.ts";
 import { assertShows, showsEntry } from "./shows-entry.ts";
 import type { WatchHost } from "./watch-host.ts";
@@ -28,7 +28,7 @@ export function assertShowsVersion(
       ? undefined
       : describeVersion(store, read, entry);
     if (other === undefined) throw error;
-    fail(`${what}: expected the body (${entry.text}), got ${other}`);
+    violate("CORE-051", `${what}: expected the body (${entry.text}), got ${other}`);
   }
 }
 

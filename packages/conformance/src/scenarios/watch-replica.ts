@@ -10,7 +10,7 @@ import {
   type StoreBackend,
   type WatchEvent,
 } from "@engenho/sdk";
-import { fail } from "../checkers/assertions.ts";
+import { violate } from "../checkers/assertions.ts";
 import type { ChangeEvent } from "../checkers/watch-recorder.ts";
 import { type Change, keyPrefix, refOf } from "./model.ts";
 import type { OpenWatch, ReaderGroup, SavedCursor, WatchRequest } from "./open-watch.ts";
@@ -85,6 +85,16 @@ export class WatchReplica {
     return key === undefined ? undefined : refOf(key);
   }
 
+  /** Whether a later step's write has arrived before the awaited change, which is then lost. */
+  get hasSkippedChange(): boolean {
+    const [key] = this.#open;
+    if (key === undefined || !this.#hasBookmark) return false;
+    const awaitedStep = this.#scenario.model.history(key).at(-1)?.step ?? Infinity;
+    return [...this.#known].some(
+      ([other, place]) => (this.#change(other, place)?.step ?? 0) > awaitedStep,
+    );
+  }
+
   /** Checks an event and applies it. `shown` is what a `get` returned right after it. */
   take(event: WatchEvent, shown: ShownRevision): void {
     if (event.type === "reset") this.#takeReset(event.reason);
@@ -99,7 +109,8 @@ export class WatchReplica {
 
   #takeReset(reason: string): void {
     if (this.#group.forbidsResets)
-      fail(
+      violate(
+        "WATCH-020",
         `${this.#name} was reset (${reason}), although it could have delivered every change (WATCH-020)`,
       );
     this.#lastReplayed = undefined;
@@ -129,20 +140,22 @@ export class WatchReplica {
     const { type, resource } = event;
     const key = referenceKey(resource.ref);
     const what = `${this.#name}: event "${type}" for ${describeReference(resource.ref)}`;
-    if (!this.#isMine(key)) fail(`${what} is outside the watched kind or namespace (WATCH-009)`);
+    if (!this.#isMine(key))
+      violate("WATCH-009", `${what} is outside the watched kind or namespace (WATCH-009)`);
     const exists = this.#copy.has(key);
     if (
       type === (exists ? "added" : "modified") ||
       (type === "deleted" && !exists) ||
       (this.#isReplay && type !== "added")
     )
-      fail(`${what} arrived${this.#whyUnexpected(key, event)} (WATCH-011)`);
+      violate("WATCH-011", `${what} arrived${this.#whyUnexpected(key, event)} (WATCH-011)`);
     if (this.#isReplay) {
       if (
         this.#lastReplayed !== undefined &&
         compareReferences(this.#lastReplayed, resource.ref) > 0
       )
-        fail(
+        violate(
+          "WATCH-001",
           `${what} is out of list order in the initial state: expected it before ${describeReference(this.#lastReplayed)} (WATCH-001)`,
         );
       this.#lastReplayed = resource.ref;
@@ -155,7 +168,8 @@ export class WatchReplica {
       by === this.#backend &&
       at < this.#openedAt
     )
-      fail(
+      violate(
+        "WATCH-014",
         `${what} is for a write from before the watch opened, but arrived after the first bookmark (WATCH-014)`,
       );
     // A `deleted` event carries the previous version.
@@ -230,7 +244,7 @@ export class WatchReplica {
     // An unknown revision may belong to a write whose revision was never reported.
     if (at >= place || (at < 0 && shown !== null)) return;
     const text = shown === null ? "not_found" : `the older revision ${shown}`;
-    fail(`${what} arrived, but a get right after it returned ${text} (WATCH-028)`);
+    violate("WATCH-028", `${what} arrived, but a get right after it returned ${text} (WATCH-028)`);
   }
 
   /**
@@ -270,19 +284,22 @@ export class WatchReplica {
         earlier === before
           ? "repeats"
           : `is older than revision ${history[before ?? 0]?.revision},`;
-      fail(
+      violate(
+        "WATCH-012",
         `${what} with revision ${resource.revision} ${fault} the version that the watch has already delivered (WATCH-012)`,
       );
     }
     if (place === undefined)
-      return fail(
+      return violate(
+        "WATCH-012",
         `${what} with revision ${resource.revision} matches no write${before === undefined ? "" : ` after the version that the reader already has (revision ${history[before]?.revision})`} (WATCH-012)`,
       );
     const skipped = this.#isReplay
       ? []
       : history.slice(from, place).filter((change) => this.#needsEvent(change, before));
     if (skipped[0] !== undefined)
-      fail(
+      violate(
+        "WATCH-012",
         `${what} with revision ${resource.revision} skips ${plural(skipped.length, "earlier change")} of that resource, starting with ${skipped[0].entry === undefined ? "its deletion" : `revision ${skipped[0].revision}`} (WATCH-012; ${this.progress()})`,
       );
     const unsure = this.#unsure.get(key);

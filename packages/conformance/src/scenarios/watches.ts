@@ -8,6 +8,7 @@ import type { OpenWatch, SavedCursor, WatchRequest } from "./open-watch.ts";
 import { Reader } from "./reader.ts";
 import { describeReference } from "./references.ts";
 import type { WatchHost } from "./watch-host.ts";
+import { enforcing } from "../runner/results/violations.ts";
 
 /** The number of cursors to keep. Beyond it, a new cursor replaces an old one. */
 const maxSavedCursors = 40;
@@ -135,10 +136,12 @@ export class Watches {
       const error = await reader.ended();
       const code = BackendError.is(error) ? error.code : error;
       const expected = isFailed ? "unavailable" : undefined;
-      assertEqual(
-        code,
-        expected,
-        `the error from the iteration of ${reader.name} after the store ${isFailed ? "failed" : "was closed"} (WATCH-024)`,
+      enforcing("WATCH-024", () =>
+        assertEqual(
+          code,
+          expected,
+          `the error from the iteration of ${reader.name} after the store ${isFailed ? "failed" : "was closed"} (WATCH-024)`,
+        ),
       );
     }
   }

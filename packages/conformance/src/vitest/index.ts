@@ -24,7 +24,8 @@ import { captureStrayErrors } from "../runner/leaks/stray-errors.ts";
 import type { Subject } from "../runner/subject/subject.ts";
 import { Admission, handleLimit } from "../runner/admission.ts";
 import { isDisturbed, Repeats } from "../runner/repeats.ts";
-import { applyKnownFailures, type RequirementOutcome } from "../runner/results/outcome.ts";
+import { type RequirementOutcome } from "../runner/results/outcome.ts";
+import { applyKnownFailures } from "../runner/results/known-failures.ts";
 
 /** The options of {@link conformance}. All have defaults. */
 export interface ConformanceOptions extends CheckOptions {
@@ -54,18 +55,21 @@ export function conformance(subject: Subject, options: ConformanceOptions = {}):
       checks: requirements.length,
       handles: handleLimit(subject, settings.maxHandles),
     });
+    const results: RequirementReport[] = [];
     const repeats = new Repeats(settings.timeoutMs);
     const run = async (requirement: Requirement): Promise<RequirementOutcome> => {
       const check = (): Promise<RequirementOutcome> =>
         checkRequirement(prepared, requirement, settings);
       const first = await admission.run(requirement, check);
-      const known = applyKnownFailures(first, subject);
+      results.push(first.report);
+      const known = applyKnownFailures(first, subject, results);
       const hasFailed = first.report.status === "failed" && failsRun(known.report);
       if (!hasFailed && !isDisturbed(first)) return known;
       const alone: Requirement = { ...requirement, runsAlone: true };
       return applyKnownFailures(
         await admission.run(alone, () => repeats.judge(first, check)),
         subject,
+        results,
       );
     };
 

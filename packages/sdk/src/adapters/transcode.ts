@@ -65,7 +65,7 @@ export function detectFormat(
 ): ResourceFormat | undefined {
   const declares = (read: () => ResourceRef | undefined): boolean => {
     try {
-      const declared = read();
+      const declared = withoutStacks(read);
       if (declared === undefined) return false;
       return equalReferences(declared, ref) || equalReferences(complete(declared), ref);
     } catch {
@@ -77,4 +77,16 @@ export function detectFormat(
   );
   if (found !== undefined || registry.find("yaml") !== k8sYaml) return found;
   return declares(() => storedYamlReference(payload)) ? "yaml" : undefined;
+}
+
+/** Every parser throws for an opaque payload, and capturing the stacks costs more than parsing. */
+function withoutStacks<T>(attempt: () => T): T {
+  const limit: unknown = Reflect.get(Error, "stackTraceLimit");
+  if (typeof limit !== "number") return attempt();
+  Reflect.set(Error, "stackTraceLimit", 0);
+  try {
+    return attempt();
+  } finally {
+    Reflect.set(Error, "stackTraceLimit", limit);
+  }
 }

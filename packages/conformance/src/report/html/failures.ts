@@ -1,17 +1,41 @@
 /** The first sections of the page: what failed, and what was not tested. */
 
-import { type FailureGroup, groupFailures, otherViolated } from "../failure-groups.ts";
+import { type FailureGroup, groupFailures, noHeadline } from "../failure-groups.ts";
 import { type Markup, markup } from "../markup.ts";
 import { replayCommand } from "../replay-command.ts";
 import type { Report, SubjectReport } from "../report.ts";
 import { untestedLines } from "../run-size.ts";
 import { sentence, trace } from "./detail.ts";
+import { plural } from "../../scenarios/plural.ts";
+
+interface Cause {
+  readonly subject: SubjectReport;
+  readonly group: FailureGroup;
+  /** The id of its entry in the page. */
+  readonly anchor: string;
+}
+
+function causesOf({ subjects }: Report): readonly Cause[] {
+  return subjects
+    .flatMap((subject) => groupFailures(subject.requirements).map((group) => ({ subject, group })))
+    .map((cause, index) => ({ ...cause, anchor: `cause-${index + 1}` }));
+}
+
+/** One line per cause, which links to its entry. */
+export function causeList(report: Report): readonly Markup[] {
+  const items = causesOf(report).map(({ subject, group: { headline, first, others }, anchor }) => {
+    const name = report.subjects.length > 1 ? markup`<bdi>${subject.name}</bdi>: ` : undefined;
+    const checks = plural(others.length + 1, "check");
+    const text =
+      headline === undefined ? markup`<bdi>${first.message}</bdi>` : sentence(headline.title);
+    return markup`<li>${name}<a href="#${anchor}">${headline?.id ?? "Failure"}</a> <small>${first.level}, ${checks}</small> ${text}</li>`;
+  });
+  return items.length === 0 ? [] : [markup`<ul class="causes" aria-label="Causes">${items}</ul>`];
+}
 
 /** One entry per cause, with its trace and the command that repeats it. */
 export function failuresSection(report: Report): readonly Markup[] {
-  const items = report.subjects.flatMap((subject) =>
-    groupFailures(subject.requirements).map((group) => failureItem(report, subject, group)),
-  );
+  const items = causesOf(report).map((cause) => failureItem(report, cause));
   if (items.length === 0) return [];
   return [
     markup`<section aria-labelledby="failures">`,
@@ -23,15 +47,17 @@ export function failuresSection(report: Report): readonly Markup[] {
   ];
 }
 
-function failureItem(report: Report, subject: SubjectReport, group: FailureGroup): Markup {
-  const { first, others } = group;
+function failureItem(report: Report, { subject, group, anchor }: Cause): Markup {
+  const { headline, first, others } = group;
   const link = (id: string): Markup => markup`<a href="#${id}">${id}</a> `;
   const command = replayCommand(report, [subject], first.id);
-  const violated = otherViolated(first);
-  const { level, title } = violated ?? first;
+  const isListed = report.requirements.some(({ id }) => id === headline?.id);
+  const heading =
+    headline &&
+    markup`${isListed ? link(headline.id) : `${headline.id} `}${headline.level} ${sentence(headline.title)}`;
   const parts = [
-    markup`<p><b class="failed"><bdi>${subject.name}</bdi></b> ${violated === undefined ? link(first.id) : `${violated.id} `}${level} ${sentence(title)}</p>`,
-    violated === undefined
+    markup`<p><b class="failed"><bdi>${subject.name}</bdi></b> ${heading ?? noHeadline}</p>`,
+    headline?.id === first.id
       ? undefined
       : markup`<p>Found by ${link(first.id)}${sentence(first.title)}</p>`,
     markup`<p><code>${first.message}</code></p>`,
@@ -43,7 +69,7 @@ function failureItem(report: Report, subject: SubjectReport, group: FailureGroup
       ? undefined
       : markup`<p>Repeat: <code class="command">${command}</code></p>`,
   ];
-  return markup`<li>${parts}</li>`;
+  return markup`<li id="${anchor}">${parts}</li>`;
 }
 
 /** Missing hooks, and the remarks of checks, such as a time limit that cut one short. */

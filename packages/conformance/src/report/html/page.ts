@@ -6,7 +6,7 @@ import { describeSize, wasQuick } from "../run-size.ts";
 import { selectionWords, stoppedWords, verdictOf } from "../verdict.ts";
 import { inlineAsset } from "./assets.ts";
 import { capabilitiesSection } from "./capabilities.ts";
-import { failuresSection, untestedSection } from "./failures.ts";
+import { causeList, failuresSection, untestedSection } from "./failures.ts";
 import { overviewSection } from "./overview.ts";
 import { requirementsSection } from "./requirements.ts";
 
@@ -75,6 +75,7 @@ function header(report: Report): readonly Markup[] {
     markup`<header>`,
     markup`<div><h1>Conformance</h1><button type="button" id="theme" hidden>Dark theme</button></div>`,
     markup`<p class="verdict">${verdict}: ${names.flatMap((name, index) => (index === 0 ? [name] : [", ", name]))}</p>`,
+    ...causeList(report),
     markup`<dl class="facts">`,
     ...Object.entries(facts).map(
       ([term, value]) => markup`<div><dt>${term}</dt><dd>${value}</dd></div>`,

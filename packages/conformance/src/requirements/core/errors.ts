@@ -14,6 +14,7 @@ import {
   fail,
   rejection,
   show,
+  violate,
 } from "../../checkers/assertions.ts";
 import { concat } from "../../fixtures/cbor-encodings.ts";
 import { fixturesOf, type Manifest } from "../../fixtures/fixtures.ts";
@@ -115,23 +116,29 @@ async function wrongTypesReject({ backend, capabilities }: CheckContext): Promis
 
 async function errorsAreComplete({ backend }: CheckContext): Promise<void> {
   const { ref, format, body } = fixturesOf(backend).manifest({ name: "missing" });
-  const calls: Readonly<Record<string, readonly [verb: string, call: () => Promise<unknown>]>> = {
-    "get of a missing resource": ["get", () => backend.get(ref, format)],
-    "delete of a missing resource": ["delete", () => backend.delete(ref)],
+  const calls: Readonly<
+    Record<string, readonly [verb: string, call: () => Promise<unknown>, rule?: string]>
+  > = {
+    "get of a missing resource": ["get", () => backend.get(ref, format), "CORE-060"],
+    "delete of a missing resource": ["delete", () => backend.delete(ref), "CORE-060"],
     "apply in an unknown format": ["apply", () => backend.apply("x-unknown", body)],
     "apply of a truncated body": ["apply", () => backend.apply(format, body.slice(0, 5))],
     "apply of a missing resource with ifRevision": [
       "apply",
       () => backend.apply(format, body, { ifRevision: "no-such" as Revision }),
+      "CORE-044",
     ],
     "list with an empty namespace": ["list", () => backend.list(ref.kind, "", format)],
     "watch with an empty namespace": ["watch", () => backend.watch(ref.kind, "", format)],
     "restore of zero bytes": ["restore", () => backend.restore(new Uint8Array(0))],
   };
-  for (const [what, [verb, call]] of Object.entries(calls)) {
+  for (const [what, [verb, call, rule]] of Object.entries(calls)) {
     const value = (await rejection(call()))?.value;
     if (!BackendError.is(value))
-      return fail(`${what} should reject with a BackendError, but got ${String(value)}`);
+      return violate(
+        value === undefined ? rule : undefined,
+        `${what} should reject with a BackendError, but got ${String(value)}`,
+      );
     assertComplete(value, backend.name, what);
     assertEqual(
       [value.verb, value.outcome],

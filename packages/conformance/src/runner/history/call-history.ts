@@ -11,6 +11,8 @@ import { rememberResult, suspectOf } from "./suspects.ts";
 /** A point in the history, and the store that was last active then. */
 export interface HistoryPosition {
   readonly time: number;
+  /** Calls up to this time belong to earlier runs of a property. */
+  readonly since?: number | undefined;
   readonly store: StoreHistory | undefined;
   /** The entry with the wrong result, if it is not simply the last one. */
   readonly suspect?: HistoryEntry | undefined;
@@ -65,6 +67,12 @@ export class CallHistory {
     this.#failures.set(error, this.position);
   }
 
+  /** Like `markFailure`, for a run of a property that began at `since`. */
+  markFailedRun(error: unknown, since: number): void {
+    if (typeof error !== "object" || error === null) return;
+    this.#failures.set(error, { ...(this.#failures.get(error) ?? this.position), since });
+  }
+
   /** Remembers which store rejected a call with this error. */
   markRejection(error: unknown, store: StoreHistory): void {
     if (typeof error === "object" && error !== null) this.#rejections.set(error, store);
@@ -80,6 +88,7 @@ export class CallHistory {
     const suspect = suspectOf(errors);
     return {
       time: marked.time,
+      since: marked.since,
       store: (suspect && storesOfResults.get(suspect.entry)) ?? rejecting ?? marked.store,
       suspect: suspect?.isOnlySource === true ? suspect.entry : undefined,
     };
@@ -162,6 +171,7 @@ export class StoreHistory {
         this.settle(entry, answer);
         return answer;
       }
+      if (entry.type === "call") calls.set(answer as object, entry);
       Promise.resolve(answer).then(
         (result) => this.settle(entry, result),
         (error: unknown) => this.settle(entry, error, true),
@@ -185,6 +195,13 @@ export class StoreHistory {
     this.entries = kept;
     this.#limit = Math.max(maxEntries, 2 * kept.length);
   }
+}
+
+const calls = new WeakMap<object, HistoryEntry>();
+
+/** The call on a handle that returned this promise. */
+export function callBehind(promise: Promise<unknown>): HistoryEntry | undefined {
+  return calls.get(promise);
 }
 
 /** The call that opened each watch, and its store. */

@@ -20,13 +20,13 @@ export interface HistoryLine {
 }
 
 /** The entries up to a position: of its store, and of the stores that it is a crash image of. */
-export function historyLines({ time, store, suspect }: HistoryPosition): HistoryLine[] {
+export function historyLines({ time, since = 0, store, suspect }: HistoryPosition): HistoryLine[] {
   const stores = lineage(store);
   const entries = stores
     .flatMap((each) => each.entries)
-    .filter(({ startedAt }) => startedAt <= time)
+    .filter(({ type, startedAt }) => startedAt <= time && (startedAt > since || type === "open"))
     .toSorted((a, b) => a.startedAt - b.startedAt);
-  const forgotten = stores.reduce((sum, each) => sum + each.forgotten, 0);
+  const forgotten = since > 0 ? 0 : stores.reduce((sum, each) => sum + each.forgotten, 0);
   const timeline = new Timeline(entries, time, forgotten);
   const lines: HistoryLine[] = [];
   let previous = "";

@@ -20,7 +20,7 @@ const mostLaterTimers = 2;
 
 const pollMs = 50;
 
-/** Returns one line for each leak of a scope whose stores are closed. */
+/** Describes each leak of a scope whose stores are closed. */
 export async function findLeaks(
   scope: RequirementScope,
   openFiles: () => readonly string[],
@@ -44,7 +44,7 @@ export async function findLeaks(
     if (await runOut(left)) await waitForRelease();
     else found = leaks();
   }
-  return found.map((leak) => `leaked ${leak}: still there after close()`);
+  return found;
 }
 
 /** Waits for the handles that may end by themselves. Returns whether they did. */

@@ -7,6 +7,8 @@ import type { CallHistory, HistoryPosition } from "../history/call-history.ts";
 import type { MeasureSlowness } from "../leaks/requirement-scope.ts";
 import { NotApplicableSignal, InconclusiveSignal, skipIn } from "./skip-signal.ts";
 import { ScenarioError } from "./scenario-error.ts";
+import { isFault, originOf } from "./failure-origin.ts";
+import { violatedBy } from "./violations.ts";
 
 /**
  * How a requirement failed: an `assertion` of its check, the `rejection` of a call that should
@@ -35,6 +37,9 @@ export class Findings {
   trace: Pick<ScenarioError, "story" | "life"> | undefined;
   /** Where in the history of calls the check failed or timed out. */
   failedAt: HistoryPosition | undefined;
+  /** What the first problem violates, and where it arose. */
+  attribution: { readonly violates?: string; readonly origin?: string; readonly inSetUp?: true } =
+    {};
   /** Why the check was skipped. */
   skipped: string | undefined;
   /** Why the requirement does not apply. */
@@ -42,7 +47,13 @@ export class Findings {
   /** The timeout that expired on an overloaded machine, and the measured slowdown. */
   inconclusive: string | undefined;
 
-  add(kind: FailureKind, problems: readonly string[]): void {
+  add(
+    kind: FailureKind,
+    problems: readonly string[],
+    origin: string | undefined = kind === "assertion" ? undefined : kind,
+  ): void {
+    if (this.problems.length === 0 && problems.length > 0 && origin !== undefined)
+      this.attribution = { origin };
     for (const problem of problems) {
       this.problems.push(problem);
       this.kinds.push(kind);
@@ -81,6 +92,13 @@ export class Findings {
     if (isTimeout) this.addTimeouts(kindOf(error), [line], measureSlowness);
     else this.add(kindOf(error), [line]);
     this.details.push(errorDetails(error));
+    const violates = isFault(error) ? undefined : violatedBy(error);
+    const origin = originOf(error);
+    this.attribution = {
+      ...(violates !== undefined && { violates }),
+      ...(origin !== undefined && { origin }),
+      ...(error instanceof ScenarioError && error.inSetUp && { inSetUp: true }),
+    };
     if (error instanceof ScenarioError) this.trace = { story: error.story, life: error.life };
   }
 
@@ -103,7 +121,11 @@ export class Findings {
     }
     if (lostEvent === undefined) return;
     if (this.inconclusive !== undefined) this.inconclusive = `${lostEvent}; ${this.inconclusive}`;
-    else if (this.problems.length > 0) this.problems[0] = `${lostEvent}; ${this.problems[0]}`;
+    else if (this.problems.length > 0) {
+      this.problems[0] = `${lostEvent}; ${this.problems[0]}`;
+      // Whatever assertion noticed it, the bug is in the stream.
+      this.attribution = { ...this.attribution, violates: "EXT-005" };
+    }
   }
 
   /** The distinct problems on one line. */

@@ -4,7 +4,6 @@ import { isProvisional } from "../../report/provisional.ts";
 import type { RequirementReport, SelectedRequirement } from "../../report/report.ts";
 import type { Requirement } from "../../requirements/requirement.ts";
 import type { FailureKind } from "./findings.ts";
-import type { Subject } from "../subject/subject.ts";
 
 /** The result of one requirement, with details that the report leaves out. */
 export interface RequirementOutcome {
@@ -42,9 +41,15 @@ export function combine(one: RequirementOutcome, other: RequirementOutcome): Req
   const deciding = seriousness(other.report) > seriousness(one.report) ? other : one;
   const durationMs = one.report.durationMs + other.report.durationMs;
   const notes = [...new Set([one, other].flatMap(({ report }) => report.notes ?? []))];
+  const warnings = one.report.warnings ?? other.report.warnings;
   return {
     ...deciding,
-    report: { ...deciding.report, durationMs, ...(notes.length > 0 && { notes }) },
+    report: {
+      ...deciding.report,
+      durationMs,
+      ...(notes.length > 0 && { notes }),
+      ...(warnings && { warnings }),
+    },
   };
 }
 
@@ -54,22 +59,4 @@ function seriousness(report: RequirementReport): number {
   if (report.notJudged === true) return 3;
   if (report.notApplicable === true) return 0;
   return report.status === "skipped" ? 2 : 1;
-}
-
-/** Turns an expected failure into a known failure, and an unexpected pass into a failure. */
-export function applyKnownFailures(
-  outcome: RequirementOutcome,
-  { knownFailures = {} }: Subject,
-): RequirementOutcome {
-  const { story: _story, calls: _calls, life: _life, ...report } = outcome.report;
-  const reason = Object.hasOwn(knownFailures, report.id) ? knownFailures[report.id] : undefined;
-  if (reason === undefined || report.status === "skipped") return outcome;
-  if (report.status === "failed") {
-    return { ...outcome, report: { ...report, status: "known-failure", reason } };
-  }
-  const message = "passes although listed in knownFailures: remove it";
-  return {
-    ...outcome,
-    report: { ...report, status: "failed", message, reason, unexpectedPass: true },
-  };
 }

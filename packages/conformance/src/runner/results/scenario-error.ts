@@ -8,6 +8,8 @@ export class ScenarioError extends AssertionError {
   readonly story: readonly string[];
   /** The argument of `--scenario` that repeats exactly these steps. */
   readonly life: string;
+  /** Whether it failed without any of the steps that its requirement is about. */
+  readonly inSetUp: boolean = false;
 
   constructor(message: string, story: readonly string[], life: string) {
     super({ message });

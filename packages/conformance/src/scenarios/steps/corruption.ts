@@ -23,6 +23,7 @@ import { reopen } from "./reopening.ts";
 import { deleteMany, restoreLastSnapshot } from "./snapshots.ts";
 import { watchAll } from "./watches.ts";
 import { writeRandomly } from "./writes.ts";
+import { enforcing } from "../../runner/results/violations.ts";
 
 /** Checks one behaviour of a store in which `entry` is corrupt. */
 type Probe = (scenario: Scenario, entry: Entry) => Promise<unknown>;
@@ -30,20 +31,24 @@ type Probe = (scenario: Scenario, entry: Entry) => Promise<unknown>;
 const named = ({ ref }: Entry): string => `the corrupt resource ${describeReference(ref)}`;
 
 export const getCorrupt: Probe = (scenario, entry) =>
-  scenario.assertRejected(
-    `get of ${named(entry)} (DUR-013)`,
-    scenario.backend.get(entry.ref, entry.as),
-    ["corrupt"],
-    entry.ref,
+  enforcing("DUR-013", () =>
+    scenario.assertRejected(
+      `get of ${named(entry)} (DUR-013)`,
+      scenario.backend.get(entry.ref, entry.as),
+      ["corrupt"],
+      entry.ref,
+    ),
   );
 
 export const listCorrupt: Probe = async (scenario, entry) => {
   const { backend } = scenario;
   const { kind, namespace, name } = entry.ref;
   const refused = (verb: string, call: Promise<unknown>): Promise<unknown> =>
-    assertRejects(call, "corrupt", `${verb} that includes ${named(entry)} (DUR-014)`, {
-      mentions: name,
-    });
+    enforcing("DUR-014", () =>
+      assertRejects(call, "corrupt", `${verb} that includes ${named(entry)} (DUR-014)`, {
+        mentions: name,
+      }),
+    );
   for (const place of [namespace, undefined]) {
     await refused("list", backend.list(kind, place, entry.as));
     if (scenario.canWatch) await refused("watch", readWatch(backend, kind, place, entry.as));

@@ -1,7 +1,7 @@
 /** Steps that close, crash or fail a store, and check that acknowledged writes survive. */
 
 import { BackendError } from "@engenho/sdk";
-import { assertEqual, fail, rejection } from "../../checkers/assertions.ts";
+import { assertEqual, rejection, violate } from "../../checkers/assertions.ts";
 import { assertVerbsReject } from "../../checkers/verb-calls.ts";
 import { fixturesOf } from "../../fixtures/fixtures.ts";
 import { restores } from "../../fixtures/snapshot-capabilities.ts";
@@ -21,6 +21,7 @@ import { churnWrites } from "./reopening.ts";
 import { applyMany, buildSnapshot, restoreLastSnapshot } from "./snapshots.ts";
 import { openRandomWatch } from "./watches.ts";
 import { applyRandom, deleteRandom, writeRandomly } from "./writes.ts";
+import { enforcing } from "../../runner/results/violations.ts";
 
 /** Closes and reopens the store, then compares it with the model. */
 export function reopenAndVerify(): Step {
@@ -109,11 +110,13 @@ export function crashDuring({
       await scenario.awaitLongCall("opening the crash image", end()),
     );
     scenario.model.renew();
-    await learnOutcome(
-      scenario,
-      possible,
-      "a crash (CORE-103)",
-      built !== undefined && scenario.capabilities.restore === "atomic",
+    await enforcing("CORE-103", () =>
+      learnOutcome(
+        scenario,
+        possible,
+        "a crash (CORE-103)",
+        built !== undefined && scenario.capabilities.restore === "atomic",
+      ),
     );
     if (at === undefined) await verifyAfterOpening(scenario, random);
   });
@@ -197,13 +200,21 @@ export function failSystemBefore({
     const isFinal =
       BackendError.is(met, "unavailable") && met.outcome === "unknown" && !met.retryable;
     if (!(built ? isFinal : met) && !(await firstRejection(issueAll(scenario, random, fresh))))
-      fail("applies resolved although the system had failed (CORE-114)");
+      violate("CORE-114", "applies resolved although the system had failed (CORE-114)");
     const late = fixturesOf(backend).manifestOf(scenario.ref(random));
-    await assertVerbsReject(backend, late, "unavailable", "on a failed store (CORE-114)");
-    assertEqual(backend.diagnostics().state, "failed", "state of a failed store (CORE-115)");
-    assertEqual(backend.subscriberCount(), 0, "subscriberCount of a failed store (WATCH-036)");
+    await enforcing("CORE-114", () =>
+      assertVerbsReject(backend, late, "unavailable", "on a failed store (CORE-114)"),
+    );
+    enforcing("CORE-115", () =>
+      assertEqual(backend.diagnostics().state, "failed", "state of a failed store (CORE-115)"),
+    );
+    enforcing("WATCH-036", () =>
+      assertEqual(backend.subscriberCount(), 0, "subscriberCount of a failed store (WATCH-036)"),
+    );
     await closeAndReopen(scenario, true);
-    await learnOutcome(scenario, possible, "a failure of the store (CORE-116)");
+    await enforcing("CORE-116", () =>
+      learnOutcome(scenario, possible, "a failure of the store (CORE-116)"),
+    );
     await verifyAfterOpening(scenario, random);
   });
 }

@@ -15,6 +15,7 @@ import { runStep, sizedStep, type Step, step } from "../step.ts";
 import { catchUp, useHandle, verifyGet, verifyState } from "../verify.ts";
 import { eachVerbAfter } from "./reopening.ts";
 import { manyRefs } from "./snapshots.ts";
+import { enforcing } from "../../runner/results/violations.ts";
 
 export const isShared = ({ capabilities, context }: Scenario): boolean =>
   capabilities.sharing === "shared" && context.subject.reopen !== undefined;
@@ -63,10 +64,12 @@ export function openHandleDuringWrites({
       if (capabilities.sharing === "shared")
         scenario.others.push(await scenario.awaitLongCall("open", opening));
       else if (capabilities.sharing === "exclusive")
-        await scenario.assertRejected(
-          "opening a second handle of an exclusive store (CORE-017)",
-          opening,
-          ["locked"],
+        await enforcing("CORE-017", () =>
+          scenario.assertRejected(
+            "opening a second handle of an exclusive store (CORE-017)",
+            opening,
+            ["locked"],
+          ),
         );
       else if ((await rejection(opening)) === undefined) await (await opening).close();
     };

@@ -1,7 +1,7 @@
 /** Steps that break the handle's connection while other clients go on writing. */
 
 import { BackendError } from "@engenho/sdk";
-import { fail, isOutage, rejection } from "../../checkers/assertions.ts";
+import { isOutage, rejection, violate } from "../../checkers/assertions.ts";
 import { feedOf } from "../../runner/history/fault-judge.ts";
 import { retryUntilRecovered } from "../../checkers/outages.ts";
 import { restores } from "../../fixtures/snapshot-capabilities.ts";
@@ -71,7 +71,8 @@ export function disconnectDuringWrites({
       BackendError.is((await reading)?.value, "not_found") &&
       scenario.capabilities.reads === "linearizable"
     )
-      fail(
+      violate(
+        "EXT-001",
         "a get during or just after a disconnect returned not_found for a resource that another client had created, although reads are declared linearizable (EXT-001)",
       );
     await waitForReconnect(scenario);

@@ -1,7 +1,7 @@
 /** Determines what happened to writes with an unknown outcome. */
 
 import { type ApplyResult, BackendError, referenceKey, type ResourceRef } from "@engenho/sdk";
-import { assertEqual, fail, rejection } from "../../checkers/assertions.ts";
+import { assertEqual, fail, rejection, violate } from "../../checkers/assertions.ts";
 import { describeStates, type Entry } from "../bodies.ts";
 import { refOf, sameBytes } from "../model.ts";
 import { awaitedLater } from "../pause.ts";
@@ -11,6 +11,7 @@ import type { Scenario, TakenSnapshot, Write } from "../scenario.ts";
 import { formatShown, showsEntry } from "../shows-entry.ts";
 import { assertAmong } from "../states.ts";
 import { describeOrigin } from "../versions.ts";
+import { enforcing } from "../../runner/results/violations.ts";
 
 /** The states that each resource may be in, by key. `undefined` means absent. */
 export type Possible = Map<string, readonly (Entry | undefined)[]>;
@@ -75,7 +76,8 @@ export async function learnOutcome(
       found.add(index);
   }
   if (isAtomic && found.size > 1)
-    fail(
+    violate(
+      "SNAP-013",
       `after ${after}, the store has a mixture of old and restored resources, although restore is declared atomic (SNAP-013)`,
     );
 }
@@ -112,12 +114,14 @@ export async function settleWrite(
   else if (error.outcome !== "none")
     await decide(scenario, write, scenario.change(random, write.ref, 0));
   else
-    await learnOutcome(
-      scenario,
-      new Map([
-        [referenceKey(write.ref), [scenario.model.present.get(referenceKey(write.ref))?.entry]],
-      ]),
-      `a write that was rejected with "${error.code}" and outcome none (CONC-005)`,
+    await enforcing("CONC-005", () =>
+      learnOutcome(
+        scenario,
+        new Map([
+          [referenceKey(write.ref), [scenario.model.present.get(referenceKey(write.ref))?.entry]],
+        ]),
+        `a write that was rejected with "${error.code}" and outcome none (CONC-005)`,
+      ),
     );
 }
 
@@ -148,16 +152,24 @@ export async function assertGetAgreesWithList(
     const before = await listed();
     const read = await scenario.awaitCall("get", backend.get(ref, format).catch(missing));
     const states = possible.map((each) => new Map(each && [[key, each]]));
-    assertAmong(
-      scenario,
-      { what: "get after an aborted write (CORE-056)", items: read ? [read] : [], isInstant: true },
-      states,
+    enforcing("CORE-056", () =>
+      assertAmong(
+        scenario,
+        {
+          what: "get after an aborted write (CORE-056)",
+          items: read ? [read] : [],
+          isInstant: true,
+        },
+        states,
+      ),
     );
     if (before === (await listed()))
-      assertEqual(
-        read?.revision,
-        before,
-        `get ${describeReference(ref)} after an aborted write, compared with a list (CORE-073): revision`,
+      enforcing("CORE-073", () =>
+        assertEqual(
+          read?.revision,
+          before,
+          `get ${describeReference(ref)} after an aborted write, compared with a list (CORE-073): revision`,
+        ),
       );
   }
 }

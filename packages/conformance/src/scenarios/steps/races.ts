@@ -7,7 +7,7 @@ import {
   type Resource,
   type StoreBackend,
 } from "@engenho/sdk";
-import { assert, assertEqual, fail, rejection } from "../../checkers/assertions.ts";
+import { assert, assertEqual, fail, rejection, violate } from "../../checkers/assertions.ts";
 import { fixturesOf } from "../../fixtures/fixtures.ts";
 import { describeEntry } from "../bodies.ts";
 import { awaitedLater, pause } from "../pause.ts";
@@ -20,6 +20,7 @@ import { sizedStep, type Step, step } from "../step.ts";
 import { catchUp, useHandle, verifyGet, verifyList, verifyState } from "../verify.ts";
 import { assertGetAgreesWithList, decide, settleWrite } from "./outcome.ts";
 import { manyRefs } from "./snapshots.ts";
+import { enforcing } from "../../runner/results/violations.ts";
 
 /**
  * Writes a few resources without waiting for results. The writes must take effect in call order.
@@ -155,13 +156,15 @@ async function assertOneWinner(
     const isGone = each.write.entry === undefined && BackendError.is(rejected?.value, "not_found");
     if (rejected === undefined) done.push(each);
     else if (!isGone && !BackendError.is(rejected.value, "conflict"))
-      fail(
+      violate(
+        "CONC-004",
         `${what} (CONC-004): expected "conflict", but one was rejected with ${String(rejected.value)}`,
       );
   }
   const verbs = done.map(({ write }) => (write.entry === undefined ? "delete" : "apply"));
   if (done.length !== 1)
-    fail(
+    violate(
+      "CONC-004",
       `${what} (CONC-004): exactly one should succeed, but ${done.length} did (${verbs.join(", ")})`,
     );
   for (const { write, call, by } of done) await scenario.expect(write, call, undefined, by);
@@ -378,9 +381,11 @@ async function abortWrite(
   const rejected = await scenario.awaitCall(`${verb}, aborted,`, rejection(call));
   if (rejected === undefined) await scenario.expect(write, call);
   else
-    assert(
-      BackendError.is(rejected.value, "aborted"),
-      `${verb}, aborted (CORE-056): expected "aborted", got ${String(rejected.value)}`,
+    enforcing("CORE-056", () =>
+      assert(
+        BackendError.is(rejected.value, "aborted"),
+        `${verb}, aborted (CORE-056): expected "aborted", got ${String(rejected.value)}`,
+      ),
     );
   const outcome = BackendError.is(rejected?.value) ? rejected.value.outcome : "done";
   scenario.record(`the outcome of the aborted write is "${outcome}"`);

@@ -1,7 +1,7 @@
 /** Steps that check what a store must remember across reopens and crashes. */
 
 import { BackendError, referenceKey, type ResourceRef } from "@engenho/sdk";
-import { assertEqual, fail, rejection, show } from "../../checkers/assertions.ts";
+import { assertEqual, rejection, show, violate } from "../../checkers/assertions.ts";
 import { restores } from "../../fixtures/snapshot-capabilities.ts";
 import type { Entry } from "../bodies.ts";
 import { withRevision } from "../conditions.ts";
@@ -18,6 +18,7 @@ import { verifyCounts, verifyGet, verifyList, verifyState } from "../verify.ts";
 import { issueAll, learnOutcome, type Possible } from "./outcome.ts";
 import { buildSnapshot, manyRefs, restoreWhileReading, takeSnapshot } from "./snapshots.ts";
 import { watchAll } from "./watches.ts";
+import { enforcing } from "../../runner/results/violations.ts";
 
 /**
  * Closes and reopens the store without reading. A read could load state that the next call forgets
@@ -287,21 +288,28 @@ async function closeDuring(
     "close, and a watch opened just before it,",
     Promise.all([closing, watching]),
   );
-  assertEqual(
-    backend.subscriberCount(),
-    0,
-    "subscriberCount after close was called while a watch was opening (CORE-111)",
+  enforcing("CORE-111", () =>
+    assertEqual(
+      backend.subscriberCount(),
+      0,
+      "subscriberCount after close was called while a watch was opening (CORE-111)",
+    ),
   );
   const possible: Possible = new Map();
   for (const { key, entry, call } of calls) {
-    const rejected = await scenario.awaitCall("a write before close (CORE-006)", rejection(call));
+    const rejected = await enforcing("CORE-006", () =>
+      scenario.awaitCall("a write before close (CORE-006)", rejection(call)),
+    );
     if (rejected && !["closed", "not_found"].some((code) => BackendError.is(rejected.value, code)))
-      fail(`a write called before close (CORE-006) was rejected with ${show(rejected.value)}`);
+      violate(
+        "CORE-006",
+        `a write called before close (CORE-006) was rejected with ${show(rejected.value)}`,
+      );
     const before = possible.get(key) ?? [model.present.get(key)?.entry];
     const isNone = BackendError.is(rejected?.value) && rejected.value.outcome === "none";
     possible.set(key, rejected === undefined ? [entry] : isNone ? before : [...before, entry]);
   }
-  await learnOutcome(scenario, possible, "close (CORE-006)");
+  await enforcing("CORE-006", () => learnOutcome(scenario, possible, "close (CORE-006)"));
   // The model recorded only the last write of each resource, so it cannot verify a resumed watch.
   scenario.watches.forgetCursors();
 }

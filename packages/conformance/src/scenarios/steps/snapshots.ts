@@ -7,7 +7,7 @@ import {
   referenceKey,
   type ResourceRef,
 } from "@engenho/sdk";
-import { fail, rejection, show } from "../../checkers/assertions.ts";
+import { fail, rejection, show, violate } from "../../checkers/assertions.ts";
 import { CborEncoder } from "../../fixtures/cbor-encodings.ts";
 import { doesBoth, restores, snapshots } from "../../fixtures/snapshot-capabilities.ts";
 import { settleWithin } from "../../runner/timing/deadline.ts";
@@ -248,7 +248,8 @@ export function restoreWithDuplicate({ count = 1 }: { readonly count?: number } 
     const rejected = rejection(scenario.backend.restore(inOrder([...all, ...all.slice(0, 1)])));
     const { value } = (await scenario.awaitLongCall(what, rejected)) ?? {};
     if (!BackendError.is(value, "corrupt") || value.outcome !== "none")
-      fail(
+      violate(
+        "SNAP-009",
         `${what} (SNAP-009): expected "corrupt" with outcome none, ${value === undefined ? "but it resolved" : `got ${show(value)}`}`,
       );
     await verifyState(scenario, random);
@@ -413,7 +414,8 @@ export function writeDuringRestore({ pace }: { readonly pace: Pace }): Step {
         const isBrought = entries.has(referenceKey(ref));
         return `${describeReference(ref)}, which the restore ${isBrought ? "adds" : "removes"}, ${isBrought === isRestored ? "present" : "missing"}`;
       };
-      fail(
+      violate(
+        "SNAP-015",
         `of two sequential writes, the first took effect after a restore and the second before it (SNAP-015): the first found ${saw(previous.write.ref, true)}, and the second found ${saw(write.ref, false)}`,
       );
     }

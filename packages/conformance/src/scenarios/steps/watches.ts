@@ -54,7 +54,7 @@ export function openRandomWatch(): Step {
 
 /** Watches each kind and one namespace, each in up to `formats` formats. */
 export function watchAll({ formats = 1 }: { readonly formats?: number } = {}): Step {
-  return sizedStep(formats, async (scenario, random, size) => {
+  const opening = sizedStep(formats, async (scenario, random, size) => {
     if (!scenario.canWatch) return scenario.skipStep(needs.watch);
     const {
       kinds,
@@ -68,6 +68,7 @@ export function watchAll({ formats = 1 }: { readonly formats?: number } = {}): S
       for (const format of random.some(scenario.bodies.formats(kind), size))
         await (await scenario.watches.open({ kind, namespace, format })).settle();
   });
+  return { ...opening, isSetUp: true };
 }
 
 /** Makes any later reset a failure. For scenarios with few writes and no restore. */

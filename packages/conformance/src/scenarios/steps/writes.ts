@@ -9,7 +9,7 @@ import { plural } from "../plural.ts";
 import { describeReference } from "../references.ts";
 import type { Scenario } from "../scenario.ts";
 import { assertCrashImage } from "../states.ts";
-import { repeat, type Script, sizedStep, type Step, step } from "../step.ts";
+import { repeat, type Script, sizedStep, type Step, step, setUpStep } from "../step.ts";
 import { verifyGet, verifyState } from "../verify.ts";
 
 /** Applies a random resource, sometimes with its stored body, with a random precondition. */
@@ -73,7 +73,7 @@ export function revertAndRecreate(): Step {
 
 /** Applies every resource of the scenario's population. */
 export function applyAll(): Step {
-  return step(async (scenario, random) => {
+  return setUpStep(async (scenario, random) => {
     const { refs } = scenario.population;
     scenario.record(
       `apply ${plural(refs.length, "resource")} of ${scenario.population.kinds.length} kinds in several namespaces`,
@@ -200,7 +200,7 @@ export function makeInvalidCalls({
 
 /** Compares all reads, counts and watches with the model. */
 export function verifyAll(): Step {
-  return step(async (scenario, random) => {
+  return setUpStep(async (scenario, random) => {
     scenario.record("read everything, and drain every watch");
     scenario.watches.release();
     await verifyState(scenario, random);

@@ -1,0 +1,34 @@
+/** Identifies where a failure came from, so that failures are compared without their messages. */
+
+import { AssertionError } from "node:assert";
+import { BackendError, type ErrorCode } from "@engenho/sdk";
+import { causeChain } from "./error-line.ts";
+
+/** These codes report a fault of the backend, whichever call or assertion meets it. */
+const faultCodes: ReadonlySet<ErrorCode> = new Set([
+  "internal",
+  "corrupt",
+  "unavailable",
+  "timeout",
+  "permission_denied",
+]);
+
+/** Whether a failure is due to such a fault, and not to a wrong answer. */
+export function isFault(error: unknown): boolean {
+  return causeChain(error).some((each) => BackendError.is(each) && faultCodes.has(each.code));
+}
+
+/** The code and place of the innermost error, such as `internal at driver.ts:12:5`. */
+export function originOf(error: unknown): string | undefined {
+  const chain = causeChain(error);
+  const root = chain.at(-1);
+  const frames = String(root?.stack).matchAll(/^ +at (?!.*\bnode:).*?([^/\\]+:\d+:\d+)\)?$/gm);
+  const places = [...frames]
+    .map(([, place = ""]) => place)
+    .filter((place) => !/^(?:assertions|violations|deadline|result-timeout)\./.test(place));
+  const code = chain.find((each) => BackendError.is(each))?.code;
+  if (places.length === 0) return code;
+  // An assertion is often in a helper, whose caller decides what it means.
+  const depth = root instanceof AssertionError ? 2 : 1;
+  return `${code ?? root?.name} at ${places.slice(0, depth).join(", ")}`;
+}

@@ -1,0 +1,46 @@
+/** Applies a list of accepted bugs to the results of a run. */
+
+import { causeOf, suspectsOf } from "../../report/failure-groups.ts";
+import { decides } from "../../report/provisional.ts";
+import type { RequirementReport } from "../../report/report.ts";
+import type { Subject } from "../subject/subject.ts";
+import type { RequirementOutcome } from "./outcome.ts";
+
+/**
+ * Turns an expected failure into a known failure, and an unexpected pass into a failure.
+ *
+ * @param results The results so far. An entry also covers the failures that share its cause.
+ */
+export function applyKnownFailures(
+  outcome: RequirementOutcome,
+  { knownFailures = {} }: Pick<Subject, "knownFailures">,
+  results: readonly RequirementReport[],
+): RequirementOutcome {
+  const { story: _story, calls: _calls, life: _life, ...report } = outcome.report;
+  const reasons = new Map(Object.entries(knownFailures));
+  const own = reasons.get(report.id);
+  if (report.status === "passed" && own !== undefined) {
+    const message = "passes although listed in knownFailures: remove it";
+    return {
+      ...outcome,
+      report: { ...report, status: "failed", message, reason: own, unexpectedPass: true },
+    };
+  }
+  if (report.status !== "failed") return outcome;
+  const entry = [...reasons.keys()].find((id) => covers(id, outcome.report, results));
+  const reason = own ?? (entry && `${reasons.get(entry)} (same cause as ${entry})`);
+  if (reason === undefined) return outcome;
+  return { ...outcome, report: { ...report, status: "known-failure", reason } };
+}
+
+function covers(
+  id: string,
+  failure: RequirementReport,
+  results: readonly RequirementReport[],
+): boolean {
+  const listed = results.find((each) => each.id === id);
+  // Its own check is not selected, or has not finished.
+  if (listed === undefined || listed.notRun === true) return suspectsOf(failure).includes(id);
+  if (listed.status !== "failed" || (decides(failure) && !decides(listed))) return false;
+  return causeOf(listed, results) === causeOf(failure, results);
+}

@@ -1,0 +1,73 @@
+/** The first failure of a report names the bug, and one id accepts it as a known failure. */
+
+import { BackendError, createInMemoryBackend, wrapBackend } from "@engenho/sdk";
+import { describe, expect, test } from "vitest";
+import { requirements, runSuite } from "../src/index.ts";
+import { renderBadgeEndpoint } from "../src/report/badge.ts";
+import { groupFailures } from "../src/report/failure-groups.ts";
+import { fakeSubject, requirement, runAll } from "./support/fake-backend.ts";
+import { oneLineBugs } from "./support/one-line-bugs.ts";
+import { runCommand } from "./support/run-command.ts";
+
+test.each(Object.entries(oneLineBugs))(
+  "a bug against %s is reported as that",
+  async (id, subject) => {
+    const report = await runAll(requirements, subject, {
+      thoroughSeconds: 1,
+      profiles: ["core", "concurrency"],
+    });
+    const groups = groupFailures(report.requirements);
+    expect(groups[0]?.headline?.id).toBe(id);
+    expect(groups[0]?.first.callCount).toBeLessThanOrEqual(10);
+    expect(groups[0]?.others.length).toBeGreaterThan(3);
+    expect(groups.length).toBeLessThanOrEqual(3);
+  },
+);
+
+test("a property shows only the calls of its shrunk run", async () => {
+  const report = await runAll(requirements, oneLineBugs["CORE-082"], { ids: ["CONC-001"] });
+  expect(report.requirements[0]?.callCount).toBeLessThan(100);
+  expect(report.requirements[0]?.message).not.toContain("counterexample");
+});
+
+test("a requirement whose own step was never reached is not the headline", async () => {
+  const apply = (): Promise<never> => Promise.reject(new BackendError("internal", "no such table"));
+  const subject = fakeSubject({
+    open: async () => wrapBackend(await createInMemoryBackend(), { apply }),
+  });
+  const report = await runAll(requirements, subject, { ids: ["CORE-072", "WATCH-038"] });
+  expect(groupFailures(report.requirements)).toMatchObject([{ headline: undefined }]);
+});
+
+describe("--known-failure", () => {
+  const args = [
+    "test/fixtures/ignores-revision.ts",
+    "--quick",
+    "--filter",
+    "/CORE-0(01|50|8[12])|CONC-004/",
+  ];
+
+  test("accepts every check that meets the bug, and the verdict stays partial", async () => {
+    const { status, stdout } = await runCommand([...args, "--known-failure", "CORE-082"]);
+    expect(status, stdout).toBe(0);
+    expect(stdout).toContain("(same cause as CORE-082)");
+    expect(stdout).toMatch(/^Partial /m);
+    expect(stdout).toMatch(/This was a quick run. For a whole one: .*ignores-revision.ts\n$/);
+  });
+
+  test.each([
+    ["an entry that passes", "CORE-082,CORE-001", 1],
+    ["another bug", "CORE-072", 1],
+    ["an unknown id", "CORE-82", 2],
+  ])("does not accept %s", async (_, ids, status) => {
+    expect(await runCommand([...args, "--known-failure", ids])).toMatchObject({ status });
+  });
+});
+
+test("the badge of a quick run says so", async () => {
+  const report = await runSuite([fakeSubject()], [requirement("T-1", () => {})], { quick: true });
+  expect(JSON.parse(renderBadgeEndpoint(report))).toMatchObject({
+    message: "conformant (quick run)",
+    color: "yellow",
+  });
+});
