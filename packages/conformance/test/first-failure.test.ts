@@ -1,13 +1,19 @@
 /** The first failure of a report names the bug, and one id accepts it as a known failure. */
 
+import { setTimeout as sleep } from "node:timers/promises";
 import { BackendError, createInMemoryBackend, wrapBackend } from "@engenho/sdk";
 import { describe, expect, test } from "vitest";
 import { requirements, runSuite } from "../src/index.ts";
 import { renderBadgeEndpoint } from "../src/report/badge.ts";
 import { groupFailures } from "../src/report/failure-groups.ts";
-import { fakeSubject, requirement, runAll } from "./support/fake-backend.ts";
+import { fakeSubject, requirement, runAll, runOne } from "./support/fake-backend.ts";
 import { oneLineBugs } from "./support/one-line-bugs.ts";
 import { runCommand } from "./support/run-command.ts";
+import { remote } from "../src/mutants/subjects/remote/subject.ts";
+import { distorting } from "../src/mutants/subjects/watch-bug.ts";
+import { inMemory } from "../src/mutants/subjects/bug.ts";
+import { step } from "../src/scenarios/step.ts";
+import { scenario, watchAll } from "../src/scenarios/index.ts";
 
 test.each(Object.entries(oneLineBugs))(
   "a bug against %s is reported as that",
@@ -37,6 +43,48 @@ test("a requirement whose own step was never reached is not the headline", async
   });
   const report = await runAll(requirements, subject, { ids: ["CORE-072", "WATCH-038"] });
   expect(groupFailures(report.requirements)).toMatchObject([{ headline: undefined }]);
+});
+
+describe("a change stream that loses events", () => {
+  test("is described by the driver's own methods", async () => {
+    const subject = remote((inner) => ({
+      async *follow(from, signal) {
+        for await (const event of inner.follow(from, signal)) {
+          // The writes are answered first.
+          await sleep(5);
+          if (event.type !== "changes" || event.position !== 1n) yield event;
+        }
+      },
+    }))(() => {});
+    const report = await runAll(requirements, subject, { ids: ["CORE-070"] });
+    const [group] = groupFailures(report.requirements);
+    expect(group?.first.message).toContain(
+      "changes(from: 0) never yielded position 1, which put returned",
+    );
+    expect(group?.headline?.id).toBe("EXT-005");
+  });
+
+  test("is not taken for a slow machine once later events have arrived", async () => {
+    const dropsFirstAdd = distorting(async function* (events) {
+      let adds = 0;
+      for await (const event of events) if (event.type !== "added" || adds++ > 0) yield event;
+    });
+    const writeTwo = step(async (run, random) => {
+      for (const name of ["lost", "later"]) {
+        run.record(`apply ${name}`);
+        await run.write(run.change(random, { ...run.population.places[0], name }));
+      }
+      for (const reader of run.watches.readers) await reader.settleAfterOutage();
+    });
+    const options = { timeoutMs: 5_000, measureSlowness: () => "the machine is slow" };
+    const report = await runOne(
+      scenario(watchAll(), writeTwo),
+      inMemory(dropsFirstAdd)(() => {}),
+      options,
+    );
+    expect(report.status).toBe("failed");
+    expect(report.message).toMatch(/although it has delivered later writes$/);
+  });
 });
 
 describe("--known-failure", () => {

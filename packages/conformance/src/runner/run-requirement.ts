@@ -100,7 +100,7 @@ export async function checkRequirement(
     findings.addTimeouts("close", closing.late, measureSlowness);
     findings.add("close", closing.problems);
   }
-  findings.addJudgements(calls.history);
+  findings.addJudgements(calls.history, requirement.profile === "external");
   // A check that timed out may still be running, so its handles are not leaks.
   if (ending !== timedOut) {
     const leaks = await findLeaks(scope, () => stores.openFiles());

@@ -111,7 +111,7 @@ export class Findings {
   }
 
   /** Adds what the stores' judges have found. Call it after the handles are closed. */
-  addJudgements(history: CallHistory): void {
+  addJudgements(history: CallHistory, isAboutStreams: boolean): void {
     const { wrongError, notes, lostEvent } = history.judgements;
     for (const note of notes.values()) this.notes.add(note);
     if (wrongError !== undefined && this.problems.length === 0) {
@@ -124,7 +124,11 @@ export class Findings {
     else if (this.problems.length > 0) {
       this.problems[0] = `${lostEvent}; ${this.problems[0]}`;
       // Whatever assertion noticed it, the bug is in the stream.
-      this.attribution = { ...this.attribution, violates: "EXT-005" };
+      this.attribution = {
+        ...this.attribution,
+        violates: "EXT-005",
+        ...(!isAboutStreams && { inSetUp: true }),
+      };
     }
   }
 

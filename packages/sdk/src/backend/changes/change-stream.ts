@@ -95,7 +95,10 @@ export class ChangeStream {
       probe: driver.sync === undefined ? undefined : () => this.head(),
       reconnect: (cause) => this.#disconnect(cause),
       reload: (reason) => this.#inferGap({ type: "gap", reason }),
-      beginOutage: (cause) => this.#outage.stalled(cause),
+      beginOutage: (cause) => {
+        this.#incidents.stalled();
+        this.#outage.stalled(cause);
+      },
       fail: (cause) => lifecycle.fail(cause),
     });
     this.#waiters = new PositionWaiters(position);
@@ -167,14 +170,14 @@ export class ChangeStream {
    * already see, `applyToCache` shows it at once, and its event is later ignored as a repeat.
    */
   async waitForWrite(
-    { position, previous }: WritePosition,
+    { position, previous, method }: WritePosition,
     applyToCache: () => void,
   ): Promise<void> {
     // During a reload, positions may belong to a different history than the cache does.
     const isReloading = this.#isLoading || this.#staged !== undefined || this.#waiters.isSuspended;
     const isNext = previous === this.#waiters.reached && !isReloading;
     if (!isNext || this.#ending.signal.aborted)
-      return this.#incidents.awaiting(position, this.waitFor(position));
+      return this.#incidents.awaiting(position, method, this.waitFor(position));
     this.#state.moveTo(position);
     applyToCache();
     this.#waiters.reach(position);
@@ -211,6 +214,7 @@ export class ChangeStream {
   }
 
   async #start(load: StagedLoad): Promise<void> {
+    this.#incidents.from = load.position;
     await this.#connection.open(this.#driver, load.position);
     this.#ending.signal.throwIfAborted();
     const opening = Promise.withResolvers<void>();
@@ -249,6 +253,7 @@ export class ChangeStream {
 
   async #connect(): Promise<void> {
     this.#outage.connecting();
+    this.#incidents.from = this.#received;
     await this.#connection.open(this.#driver, this.#received);
     this.#outage.following();
     this.#liveness.reconnected();

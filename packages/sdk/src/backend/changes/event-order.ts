@@ -37,6 +37,8 @@ export function checkPosition(position: unknown, method: string): Position {
 export interface WritePosition {
   readonly position: Position;
   readonly previous: Position | undefined;
+  /** The driver method that returned it. */
+  readonly method: string;
 }
 
 /** @throws BackendError `internal` if `position` is missing or `previous` is not lower. */
@@ -44,7 +46,7 @@ export function checkWritePosition(written: Written | void, method: string): Wri
   const position = checkPosition(written?.position, method);
   const previous = written?.previous;
   if (previous === undefined || checkPosition(previous, method) < position)
-    return { position, previous };
+    return { position, previous, method };
   const reason = `driver.${method} returned previous ${previous}, which must be lower than position ${position}`;
   throw new BackendError("internal", reason);
 }
