@@ -7,7 +7,7 @@ import type { StorePathEvidence } from "./evidence/platform-evidence.ts";
 import { inProbeDirectory, probeNames } from "./evidence/probe-directory.ts";
 import { letterCaseOf } from "./evidence/probes.ts";
 import { Layout } from "./layout.ts";
-import { metaFile } from "./meta-file.ts";
+import { metaFile } from "./internal-directories.ts";
 import { type NameRules, RestrictedLayout } from "./restricted-layout.ts";
 import { isWindows } from "./windows.ts";
 

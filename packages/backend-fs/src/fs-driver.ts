@@ -76,6 +76,7 @@ export class FsDriver implements Driver {
   /** Whether the directories found by the first load have been fsynced. */
   #isListed = false;
   #unreadable: readonly FoundProblem[] = [];
+  #innerStores: readonly string[] = [];
   #skipped: SkippedFiles = { count: 0, items: [] };
 
   constructor(parts: FsDriverParts) {
@@ -118,6 +119,7 @@ export class FsDriver implements Driver {
     for (const { path } of found.damaged) index.setDamaged(path);
     this.#unreadable = found.unreadable;
     this.#skipped = found.skipped;
+    this.#innerStores = found.innerStores;
     this.index.takeOver(index);
     return { store: foundEntries(this.#tree.root, this.#layout, found), found };
   }
@@ -176,7 +178,11 @@ export class FsDriver implements Driver {
   }
 
   diagnostics(): FsDiagnostics {
+    const warnings = this.#innerStores.map(
+      (path) => `${this.#tree.absolute(path)} is another store, which this one leaves out`,
+    );
     return {
+      ...(warnings.length > 0 && { warnings }),
       root: this.#tree.root,
       faceName: this.#meta.faceName,
       skipped: this.#skipped,
@@ -251,6 +257,7 @@ export class FsDriver implements Driver {
     const [stray, ...more] = this.index.pathsOf(ref);
     if (stray === undefined || stray === target || more.length > 0) return;
     await this.#journal?.drain();
+    if (!(await this.#tree.hasDirectory(posix.dirname(stray)))) return;
     if (!this.index.holds(stray, ref) || !(await this.#tree.hasFile(stray))) return;
     await this.#tree.moveFile(stray, target);
     this.index.delete(stray);

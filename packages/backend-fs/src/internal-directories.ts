@@ -1,6 +1,9 @@
-/** The store's internal directories, and validation of resource paths. */
+/** The store's internal names, and validation of resource paths. */
 
 import { envelopeExtension } from "./layout.ts";
+
+/** The metadata file, which marks a directory as the root of a store. */
+export const metaFile = "_meta.json";
 
 /** Holds temporary files. It is cleared when the store is opened. */
 export const temporaryDirectory = "_tmp";
@@ -16,7 +19,7 @@ export const restoreDirectory = "_restore";
  */
 export const journalDirectory = "_journal";
 
-const ownDirectories: ReadonlySet<string> = new Set([
+export const ownDirectories: ReadonlySet<string> = new Set([
   temporaryDirectory,
   restoreDirectory,
   journalDirectory,

@@ -12,9 +12,14 @@ import { fsError, isResourceExhaustion } from "./fs-error.ts";
 import { forEachLimited } from "./for-each-limited.ts";
 import { envelopeExtension, type Layout, type PlacedFile, storePath } from "./layout.ts";
 import { lockFile } from "./root-lock.ts";
-import { metaFile } from "./meta-file.ts";
+import { checkInnerStore } from "./nested-stores.ts";
 import type { OpenProgress } from "./open-progress.ts";
-import { journalDirectory, restoreDirectory, temporaryDirectory } from "./internal-directories.ts";
+import {
+  metaFile,
+  journalDirectory,
+  restoreDirectory,
+  temporaryDirectory,
+} from "./internal-directories.ts";
 import { type UnpackedFile, unpackFiles } from "./reading/file-pack.ts";
 import type { Listing } from "./reading/listing.ts";
 import { readError } from "./reading/read-error.ts";
@@ -51,6 +56,8 @@ export interface FoundTree {
   /** Directories that may hold resources but cannot be listed. */
   readonly unreadable: readonly FoundProblem[];
   readonly skipped: SkippedFiles;
+  /** The roots of other stores. They also count as skipped. */
+  readonly innerStores: readonly string[];
 }
 
 /** Callbacks invoked during a load. */
@@ -146,6 +153,7 @@ export async function loadTree(
       reason,
     })),
     skipped: { count: skipped.length, items },
+    innerStores: walk.innerStores.sort(),
   };
 }
 
@@ -189,8 +197,9 @@ interface FileGroup {
 /** The listing of a whole tree. */
 interface Walk {
   readonly envelopes: FileGroup[];
-  /** All directories except the root. */
+  /** All directories except the root and those of inner stores. */
   readonly directories: string[];
+  readonly innerStores: string[];
   readonly unreadable: FoundProblem[];
   readonly skipped: FoundProblem[];
 }
@@ -203,16 +212,29 @@ function* listedOf({ directories, unreadable }: Walk): Iterable<string> {
 
 /** Lists a tree as {@link loadTree} does, without reading any file. */
 export async function walkTree(root: string, reader: TreeReader): Promise<Walk> {
-  const walk: Walk = { envelopes: [], directories: [], unreadable: [], skipped: [] };
+  const walk: Walk = {
+    envelopes: [],
+    directories: [],
+    innerStores: [],
+    unreadable: [],
+    skipped: [],
+  };
   let level: string[] = ["."];
   while (level.length > 0) {
     const next: string[] = [];
     await forEachLimited(level, requestsAtOnce, async (directory) => {
       const listing = await listDirectory(root, reader, directory, walk);
+      if (listing?.files.includes(metaFile) === true) {
+        await checkInnerStore(root, directory);
+        walk.innerStores.push(directory);
+        walk.skipped.push({ path: directory, reason: "another store" });
+        return;
+      }
       if (listing === undefined) return;
       for (const below of classifyEntries(directory, listing, walk)) next.push(below);
     });
-    for (const directory of next) walk.directories.push(directory);
+    const excluded = new Set([".", ...walk.innerStores]);
+    for (const directory of level) if (!excluded.has(directory)) walk.directories.push(directory);
     level = next;
   }
   return walk;

@@ -6,10 +6,8 @@ import type { DurableTree } from "./durable-tree.ts";
 import { latestTime, storableTime } from "./file-operations.ts";
 import { errnoOf } from "./errno.ts";
 import { fsError } from "./fs-error.ts";
+import { metaFile } from "./internal-directories.ts";
 import { readRegularFile } from "./read-regular-file.ts";
-
-/** The name of the metadata file in the root. */
-export const metaFile = "_meta.json";
 
 /** The layout version that this release reads and writes. */
 const formatVersion = 1;

@@ -15,11 +15,12 @@ import { FsDriver } from "./fs-driver.ts";
 import { errnoOf } from "./errno.ts";
 import { fsError, unlessMissing } from "./fs-error.ts";
 import type { Disk } from "./disk.ts";
-import { checkMetaOwnership, metaFile, readMeta, type StoreMeta, writeMeta } from "./meta-file.ts";
+import { checkMetaOwnership, readMeta, type StoreMeta, writeMeta } from "./meta-file.ts";
 import { directoryMode, rootMode } from "./modes.ts";
+import { checkNewRoot } from "./nested-stores.ts";
 import { notify } from "./notify.ts";
 import type { OpenProgress } from "./open-progress.ts";
-import { temporaryDirectory } from "./internal-directories.ts";
+import { metaFile, temporaryDirectory } from "./internal-directories.ts";
 import { recoverRestore } from "./restore-intent.ts";
 import { replayJournal } from "./journal/replay-journal.ts";
 import { lockRoot } from "./root-lock.ts";
@@ -68,6 +69,7 @@ export async function openRoot(
     const reason = `Windows cannot fsync a directory, so writes may not survive a power loss; ${advice}`;
     throw new BackendError("unsupported", reason, { outcome: "none" });
   }
+  await checkNewRoot((await realPath(resolve(root))) ?? resolve(root));
   const location = await makeRoot(resolve(root), disk, syncs);
   const lock = await lockRoot(location);
   let tree = new DurableTree(location, disk, syncs);

@@ -13,7 +13,7 @@ import {
 import { lateThreadRunner } from "./commit/late-thread-runner.ts";
 import { copyAtOneInstant } from "./copy-tree.ts";
 import { type Disk, disk } from "./disk.ts";
-import { metaFile } from "./meta-file.ts";
+import { metaFile } from "./internal-directories.ts";
 import { openFsBackend } from "./open-fs-backend.ts";
 
 interface Directory {

@@ -6,7 +6,7 @@ import { crc32 } from "node:zlib";
 import type { Position, PositionSource, Revision } from "@engenho/sdk";
 import type { DurableTree } from "./durable-tree.ts";
 import { latestTime, storableTime } from "./file-operations.ts";
-import { metaFile } from "./meta-file.ts";
+import { metaFile } from "./internal-directories.ts";
 
 /**
  * How far ahead timestamps are reserved, in microseconds. The mtime of `_meta.json` is never

@@ -1,7 +1,11 @@
-/** Checks paths below a root before they are used, so that no symbolic link leads outside it. */
+/**
+ * Checks paths below a root before they are used, so that none leads through a symbolic link or
+ * into another store.
+ */
 
 import { posix } from "node:path";
 import type { FileOperations, FoundKind } from "../file-operations.ts";
+import { metaFile } from "../internal-directories.ts";
 import { treeError, TreeError, type TreeProblem } from "./tree-problem.ts";
 
 /** A root directory and the file operations used on it. Paths below it are relative and use `/`. */
@@ -41,16 +45,32 @@ export function absolute({ root }: Pick<Place, "root">, path: string): string {
   return path === "." ? root : `${root === "/" ? "" : root}/${path}`;
 }
 
-/** Whether a directory exists. Throws a conflict if it or an ancestor is not a directory. */
+/**
+ * Whether this store has a directory. Those of an inner store do not count, so nothing is read or
+ * removed there. Throws a conflict if it or an ancestor is not a directory.
+ */
 export async function hasDirectory(place: Place, directory: string): Promise<boolean> {
   if (directory === ".") return true;
   if (!(await hasDirectory(place, posix.dirname(directory)))) return false;
-  return isDirectory(place, directory);
+  return (await exists(place, directory, "a directory")) && !(await isStore(place, directory));
 }
 
-/** Like {@link hasDirectory}, for a directory whose parent was already checked. */
-export function isDirectory(place: Place, directory: string): Promise<boolean> {
-  return exists(place, directory, "a directory");
+/**
+ * Like {@link hasDirectory}, for a directory that is about to be written to, and whose parent was
+ * already checked. Throws a conflict if it is another store.
+ */
+export async function isDirectory(place: Place, directory: string): Promise<boolean> {
+  if (!(await exists(place, directory, "a directory"))) return false;
+  if (!(await isStore(place, directory))) return true;
+  const name = absolute(place, directory);
+  throw conflictAt(
+    name,
+    `${name} is another store, but this one needs that directory; close the other store and move it`,
+  );
+}
+
+async function isStore(place: Place, directory: string): Promise<boolean> {
+  return (await kindAt(absolute(place, `${directory}/${metaFile}`), place)) === "a file";
 }
 
 /**
@@ -63,13 +83,22 @@ export function hasFile(place: Place, path: string): Promise<boolean> {
 
 async function exists(place: Place, path: string, expected: FoundKind): Promise<boolean> {
   const name = absolute(place, path);
-  let found: FoundKind | undefined;
+  const found = await kindAt(name, place);
+  if (found === undefined || found === expected) return found === expected;
+  throw conflictAt(
+    name,
+    `${name} is ${found}, but the store needs ${expected} there; move it away`,
+  );
+}
+
+async function kindAt(name: string, { operations }: Place): Promise<FoundKind | undefined> {
   try {
-    found = await place.operations.entryKind(name);
+    return await operations.entryKind(name);
   } catch (error) {
     throw treeError(error, `stat ${name}`);
   }
-  if (found === undefined || found === expected) return found === expected;
-  const conflict = `${name} is ${found}, but the store needs ${expected} there; move it away`;
-  throw new TreeError({ action: `use ${name}`, message: conflict, outcome: "none", conflict });
+}
+
+function conflictAt(name: string, conflict: string): TreeError {
+  return new TreeError({ action: `use ${name}`, message: conflict, outcome: "none", conflict });
 }

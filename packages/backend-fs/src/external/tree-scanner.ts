@@ -7,6 +7,7 @@ import { lstat } from "node:fs/promises";
 import type { StoreChange } from "@engenho/sdk";
 import type { DurableTree } from "../durable-tree.ts";
 import { forEachLimited } from "../for-each-limited.ts";
+import { metaFile } from "../internal-directories.ts";
 import { mayBeResource, pathIn, walkTree } from "../load-tree.ts";
 import type { KnownFiles, Observation } from "./known-files.ts";
 import { inspectFile } from "./inspect-file.ts";
@@ -139,7 +140,9 @@ export class TreeScanner {
     } else if (mayBeResource(path)) {
       this.#dirty.add(this.#known.spell(path));
       this.#schedule();
-    } else if (await this.#isDirectory(path)) this.#schedule(true);
+    } else if (path.endsWith(`/${metaFile}`) || (await this.#isDirectory(path))) {
+      this.#schedule(true);
+    }
   }
 
   async #isDirectory(path: string): Promise<boolean> {
