@@ -28,6 +28,16 @@ export interface KubeApiOptions {
    */
   readonly requireNamespaces?: boolean;
   /**
+   * Lets a new object keep the uid in its manifest unless another object has it, so that owner
+   * references survive a partial restore. A cluster never does. Default: false.
+   */
+  readonly keepUids?: boolean;
+  /**
+   * Whether terminating Namespaces, definitions, owners and Pods are removed in the background. Set
+   * it to false if you only read. Default: true.
+   */
+  readonly finishDeletions?: boolean;
+  /**
    * Called with the kind when a client writes one of `workloadKinds` to a store that runs Pods, and
    * kube-controller-manager is not connected. It is called again only after one has connected and
    * left.
@@ -94,7 +104,10 @@ export async function openApi(
     throw new TypeError("eventTtlMs must be a positive number");
   }
   const monitor = new Monitor(backend, options);
-  const store = new ObjectStore(backend, requireNamespaces);
+  const store = new ObjectStore(backend, {
+    requiresNamespaces: requireNamespaces,
+    keepsUids: options.keepUids === true,
+  });
   const cleaner = new Cleaner(store);
   const eventExpiry = new EventExpiry(store, eventTtlMs, options.log);
   const context = { store, cleaner, monitor, controllers: new Controllers(onMissingController) };
@@ -112,7 +125,7 @@ export async function openApi(
     for (const response of openResponses) response.destroy();
   };
   try {
-    await cleaner.start();
+    if (options.finishDeletions !== false) await cleaner.start();
   } catch (error) {
     await close();
     throw error;

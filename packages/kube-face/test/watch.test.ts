@@ -91,7 +91,7 @@ async function watchUnread(
   text = "x".repeat(1024 * 1024),
 ) {
   const backend = await createInMemoryBackend({ defaultNamespace: "default" });
-  const store = new ObjectStore(backend, false);
+  const store = new ObjectStore(backend, { requiresNamespaces: false, keepsUids: false });
   const kind = builtInKind("ConfigMap");
   const cache = await store.cacheOf(kind);
   await backend.apply("json", manifest(configMap("a", { text })));
@@ -149,7 +149,7 @@ test("a long initial state lets other work run, and a change during it comes aft
 
 test("large changes shorten the history", async () => {
   await using backend = await createInMemoryBackend({ defaultNamespace: "default" });
-  const store = new ObjectStore(backend, false);
+  const store = new ObjectStore(backend, { requiresNamespaces: false, keepsUids: false });
   onTestFinished(() => store.close());
   const cache = await store.cacheOf(builtInKind("ConfigMap"));
   const start = cache.latest;

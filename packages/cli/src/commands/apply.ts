@@ -31,7 +31,10 @@ export const apply: Command = {
     const read = await readFileOptions(options, terminal);
     // The first check comes before opening, so that the common mistake creates no directory.
     checkNamespace(read, namespace);
-    await using client = await connect(terminal, address, "create", read);
+    // Whether a uid is free depends on all other objects.
+    const hasUid = read.some(({ json }) => json !== undefined && JSON.parse(json).metadata?.uid);
+    const names = hasUid ? undefined : read.map(({ ref }) => ({ namespace, ...ref }));
+    await using client = await connect(terminal, address, "create", read, names);
     const manifests = await manifestsFor(client, read, terminal);
     if (namespace !== undefined) checkNamespace(manifests, namespace, await client.kinds());
     const { rejected, notRunning } = await applyAll(client, manifests, namespace, terminal);

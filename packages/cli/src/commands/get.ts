@@ -4,7 +4,7 @@ import { BackendError, readJson, writeJson, writeYaml } from "@engenho/sdk";
 import { connect } from "../kinds/client.ts";
 import { addressOf, type Command, storeOption, textOption } from "../command.ts";
 import { nameOf } from "../kinds/kind.ts";
-import { queryOptions, type Selected, selectObjects } from "../kinds/select-objects.ts";
+import { namesIn, queryOptions, type Selected, selectObjects } from "../kinds/select-objects.ts";
 import { alignedRows, tableCells } from "../terminal/table-text.ts";
 import { visible, visibleLines } from "../terminal/visible.ts";
 
@@ -21,7 +21,8 @@ export const get: Command = {
   },
   async run(values, options, terminal) {
     const format = textOption(options, "output");
-    await using client = await connect(terminal, addressOf(options, terminal), "read");
+    const names = namesIn(values, options);
+    await using client = await connect(terminal, addressOf(options, terminal), "read", [], names);
     const unreadable: string[] = [];
     const onUnreadable = (reason: string): void => void unreadable.push(reason);
     const selected = selectObjects(values, options, await client.kinds()).map(

@@ -5,6 +5,7 @@ import { BackendError, type Diagnostics, managedBy, type StoreBackend } from "@e
 import type { Terminal } from "../command.ts";
 import type { Kind } from "./kind.ts";
 import { kubeKinds } from "./kube-kinds.ts";
+import { type ObjectName, withPartialReplay } from "./partial-replay.ts";
 import { apiOver } from "./requests.ts";
 import { withSystemKinds } from "./system-kinds.ts";
 import { defaultNamespace as fallbackNamespace, type OpenMode } from "../stores/open-options.ts";
@@ -26,7 +27,7 @@ export interface Client extends AsyncDisposable {
 
 /** Disposing of the client leaves the store open. */
 export async function clientOf(store: StoreBackend, options?: KubeApiOptions): Promise<Client> {
-  const api = await createKubeApi(store, options);
+  const api = await createKubeApi(store, { keepUids: true, ...options });
   const { externalWrites, defaultNamespace = fallbackNamespace } = store.capabilities;
   // No kubelet can reach this private API to confirm a Pod's deletion. A real cluster applies its
   // own grace period regardless. A backend that runs Pods itself would kill them.
@@ -45,12 +46,14 @@ export async function clientOf(store: StoreBackend, options?: KubeApiOptions): P
  * Opens a store or connects to a server. Disposing of the client closes the store.
  *
  * @param manifests Manifests that the command is about to apply.
+ * @param names Set it if the command only gets or applies these objects.
  */
 export async function connect(
   terminal: Terminal,
   address: string,
   mode: OpenMode,
   manifests: readonly ReadManifest[] = [],
+  names?: readonly ObjectName[],
 ): Promise<Client> {
   if (isServerUrl(address)) return serverClient(address, terminal, mode);
   const store = await openFor(terminal, address, mode, { manifests }).catch((error: unknown) => {
@@ -59,7 +62,8 @@ export async function connect(
   try {
     if (mode === "read") warnOfDrift(terminal, store);
     if (mode === "read") warnOfDamage(terminal, store.diagnostics());
-    const client = await clientOf(store);
+    const view = names === undefined ? store : withPartialReplay(store, names);
+    const client = await clientOf(view, { finishDeletions: mode !== "read" && view === store });
     const close = async (): Promise<void> => {
       await client[Symbol.asyncDispose]();
       await store.close();

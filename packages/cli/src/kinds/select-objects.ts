@@ -3,6 +3,7 @@
 import { unitGroup } from "@engenho/sdk/internal";
 import { type Command, namespaceOption, type Options, textOption, UsageError } from "../command.ts";
 import type { Kind, Query } from "./kind.ts";
+import type { ObjectName } from "./partial-replay.ts";
 
 /** All objects of a kind, or one by name. */
 export interface Selected {
@@ -37,6 +38,18 @@ export function selectObjects(
       throw new UsageError("a name cannot be combined with --all-namespaces: use --namespace");
     return { kind, query: { namespace, allNamespaces, labels, name } };
   });
+}
+
+/** The objects that the arguments name, or undefined if they select whole kinds. */
+export function namesIn(
+  values: readonly string[],
+  options: Options,
+): readonly ObjectName[] | undefined {
+  const names = values[0]?.includes("/")
+    ? values.map((value) => value.slice(value.indexOf("/") + 1))
+    : values.slice(1);
+  const namespace = textOption(options, "namespace");
+  return names.length === 0 ? undefined : names.map((name) => ({ name, namespace }));
 }
 
 function parseTargets(

@@ -3,6 +3,7 @@
 import {
   BackendError,
   type Resource,
+  type ResourceRef,
   type Revision,
   type StoreBackend,
   type WatchEvent,
@@ -267,9 +268,20 @@ export class KindCache {
       return;
     }
     this.#reach(event.position);
-    if (object === undefined) return;
-    if (event.type === "deleted") this.#removeStored(object);
+    if (object === undefined) this.#hide(event.resource.ref);
+    else if (event.type === "deleted") this.#removeStored(object);
     else this.#put(object);
+  }
+
+  /** The entry is no manifest any more, as when kube-apiserver has encrypted it. */
+  #hide(ref: ResourceRef): void {
+    const cached = this.get({ namespace: this.#namespaceOf(ref), name: ref.name });
+    if (cached !== undefined && cached.revision !== notStored)
+      this.#removeStored({ ...cached, ref });
+  }
+
+  #namespaceOf(ref: ResourceRef): string | undefined {
+    return this.#kind.isNamespaced ? (ref.namespace ?? "default") : undefined;
   }
 
   #reach(position: string | undefined): void {
@@ -289,7 +301,7 @@ export class KindCache {
     if (!isObject(parsed)) return undefined;
     const stored = fromV1beta1(parsed);
     this.#sizes.set(stored, body.length);
-    const namespace = this.#kind.isNamespaced ? (ref.namespace ?? "default") : undefined;
+    const namespace = this.#namespaceOf(ref);
     return {
       ref,
       revision,

@@ -11,12 +11,13 @@ import {
 } from "../resources/delete-request.ts";
 import { dependentsOf, removeOwner } from "../resources/dependents.ts";
 import { deleteManaged } from "../resources/managed-objects.ts";
+import { removeUnreadable } from "../resources/persist.ts";
 import { readObject } from "../resources/read-object.ts";
 import { shownObject } from "../resources/shown-object.ts";
 import { checkOneOf } from "../validation/problems.ts";
 import type { JsonObject } from "../values/json.ts";
 import { at, listAt, objectAt, textAt } from "../values/read.ts";
-import { detailsOf, forbidden, notAllowed, notFound } from "./api-error.ts";
+import { conflict, detailsOf, forbidden, notAllowed, notFound } from "./api-error.ts";
 import {
   type ApiContext,
   type ApiRequest,
@@ -89,6 +90,13 @@ export async function handleDelete(
     const cache = await context.store.cacheOf(kind);
     const { objects, metadata } = await listObjects(cache, target, request.query);
     for (const object of objects) await deleteFound(context, kind, object, options);
+    const isSelective = ["labelSelector", "fieldSelector", "limit", "continue"].some((parameter) =>
+      request.query.get(parameter),
+    );
+    if (!isSelective && !options.isDryRun && !hasPreconditions(options)) {
+      for (const entry of cache.unreadable.objects(namespace))
+        await removeUnreadable(context.store, kind, entry);
+    }
     const items = objects.map((object) => shownObject(kind, object));
     return jsonResponse(200, renderList(rendering, items, metadata));
   }
@@ -108,18 +116,33 @@ export async function deleteByName(
   options: RequestedDeletion,
 ): Promise<{ readonly isGone: boolean; readonly object: JsonObject }> {
   const { store } = context;
-  const hasPreconditions = Object.keys(options.preconditions ?? {}).length > 0;
-  if (!hasPreconditions && (await damageOf(store, kind, key)) !== undefined) {
+  const metadata = { name: key.name, namespace: key.namespace };
+  const identity = { apiVersion: apiVersionOf(kind), kind: kind.kind, metadata };
+  if (!hasPreconditions(options) && (await damageOf(store, kind, key)) !== undefined) {
     if (!options.isDryRun) await store.backend.delete(await store.referenceOf(kind, key));
     await (await store.cacheOf(kind)).catchUp();
-    const metadata = { name: key.name, namespace: key.namespace };
-    return { isGone: true, object: { apiVersion: apiVersionOf(kind), kind: kind.kind, metadata } };
+    return { isGone: true, object: identity };
   }
   const found = await readObject(store, kind, key);
-  if (found === undefined) throw notFound(kind, key.name);
+  if (found === undefined) {
+    const [entry] = (await store.cacheOf(kind)).unreadable.objects(key.namespace, key.name);
+    if (entry === undefined) throw notFound(kind, key.name);
+    if (hasPreconditions(options))
+      throw conflict(
+        kind,
+        key.name,
+        "it is stored as protobuf or encrypted, so preconditions cannot be checked",
+      );
+    if (!options.isDryRun) await removeUnreadable(store, kind, entry);
+    return { isGone: true, object: identity };
+  }
   const { isGone, object } = await deleteFound(context, kind, found, options);
   if (object === undefined) throw notFound(kind, key.name);
   return { isGone, object };
+}
+
+function hasPreconditions({ preconditions = {} }: DeleteOptions): boolean {
+  return Object.keys(preconditions).length > 0;
 }
 
 async function deleteFound(

@@ -69,6 +69,7 @@ export async function handleWrite(
     manager: managerOf(request),
     isDryRun: request.query.has("dryRun"),
     repairs: subresource === undefined && (verb === "apply" || isClientSideApply(verb, body)),
+    sentUid: textAt(body, "metadata", "uid"),
     change: isManaged
       ? uncheckedChange(target, request, sent)
       : checkedChange(target, request, sent, warnings),
@@ -79,6 +80,23 @@ export async function handleWrite(
   if (isFinalized && write.isDryRun !== true) await cleaner.finalizeNamespace(write);
   if (result.isNew && !isManaged && configuresWebhook(kind, result.object)) {
     warnings.add("this server stores webhook configurations, but never calls the webhooks");
+  }
+  if (!isManaged && (await store.cacheOf(kind)).unreadable.hasCiphertext) {
+    warnings.add(
+      `other ${kind.plural} are encrypted, and this one is stored as plain text: without an identity provider kube-apiserver can then list none, so delete it and create it through kube-apiserver`,
+    );
+  }
+  const hasNewUid =
+    write.sentUid !== undefined && write.sentUid !== textAt(result.object, "metadata", "uid");
+  if (
+    hasNewUid &&
+    write.manager === commandManager &&
+    management === undefined &&
+    !store.keepsUids
+  ) {
+    warnings.add(
+      "the object has a new uid, so owner references to the old one are invalid; apply keeps uids if it is given the store's own address",
+    );
   }
   const object = subresource === "scale" ? scaleOf(kind, result.object) : result.object;
   return jsonResponse(result.isNew ? 201 : 200, renderObject(renderingOf(kind, request), object), [

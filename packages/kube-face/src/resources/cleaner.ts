@@ -17,7 +17,7 @@ import { isBuiltIn, type Kind, storeKind } from "../kinds/kind.ts";
 import { withMetadata } from "../values/json.ts";
 import { at, textAt } from "../values/read.ts";
 import { deleteObject } from "./delete-object.ts";
-import { dependentsOf, ownersOf, removeOwner } from "./dependents.ts";
+import { dependentsOf, removeOwner } from "./dependents.ts";
 import {
   finalizersOf,
   foregroundFinalizer,
@@ -26,10 +26,11 @@ import {
   hasFinalizers,
   isBeingDeleted,
   isStopping,
+  ownersOf,
 } from "./finalizers.ts";
 import { definitionKind, namespaceKind, type ObjectStore } from "./object-store.ts";
-import { removeObject } from "./persist.ts";
-import { shownObject } from "./shown-object.ts";
+import { removeObject, removeUnreadable } from "./persist.ts";
+import { uidOf } from "./shown-object.ts";
 import { stopObject } from "./stop-object.ts";
 import { writeObject } from "./write-object.ts";
 
@@ -49,7 +50,6 @@ export class Cleaner {
 
   constructor(store: ObjectStore) {
     this.#store = store;
-    store.listen((kind, change) => this.#onChange(kind, change));
   }
 
   /**
@@ -57,6 +57,7 @@ export class Cleaner {
    * finish.
    */
   async start(): Promise<void> {
+    this.#store.listen((kind, change) => this.#onChange(kind, change));
     for (const kind of [namespaceKind, definitionKind]) {
       if (this.#store.managementOf(kind, undefined) !== "objects") await this.#store.cacheOf(kind);
     }
@@ -155,14 +156,17 @@ export class Cleaner {
   async #endGracePeriod(kind: Kind, pod: CachedObject): Promise<boolean> {
     const deadline = Date.parse(textAt(pod.stored, "metadata", "deletionTimestamp") ?? "");
     if (Date.now() < deadline) return false;
-    await deleteObject(this.#store, kind, pod, { gracePeriodSeconds: 0 });
+    await deleteObject(this.#store, kind, pod, { gracePeriodSeconds: 0, onlyAt: pod.revision });
     return true;
   }
 
   async #deleteDependents(kind: Kind, owner: CachedObject): Promise<boolean> {
-    const uid = textAt(shownObject(kind, owner), "metadata", "uid") ?? "";
+    const uid = uidOf(kind, owner);
     let isBlocked = false;
     for (const dependent of await dependentsOf(this.#store, owner.namespace, uid)) {
+      // A restore may have cancelled the deletion.
+      const current = await this.#terminating(kind, owner);
+      if (current === undefined || uidOf(kind, current) !== uid) return false;
       const { object } = dependent;
       const owners = ownersOf(object.stored);
       if (owners.length > 1) {
@@ -171,7 +175,10 @@ export class Cleaner {
       }
       isBlocked ||= at(owners[0], "blockOwnerDeletion") === true;
       if (isBeingDeleted(object.stored)) continue;
-      await deleteObject(this.#store, dependent.kind, object, { propagationPolicy: "Foreground" });
+      const options = { propagationPolicy: "Foreground", onlyAt: object.revision };
+      const result = await deleteObject(this.#store, dependent.kind, object, options);
+      // It has changed since it was listed, so the next round judges it again.
+      if (!result.isGone && !isBeingDeleted(result.object)) isBlocked = true;
     }
     if (isBlocked) return false;
     await writeObject(this.#store, {
@@ -229,17 +236,27 @@ export class Cleaner {
     isWanted: () => Promise<boolean>,
   ): Promise<boolean> {
     if (this.#store.managementOf(kind, namespace) === "objects") return true;
-    const objects = [...(await this.#store.catchUp(kind)).values()].filter(
+    const cache = await this.#store.catchUp(kind);
+    for (const entry of cache.unreadable.objects(namespace)) {
+      if (!(await isWanted())) return true;
+      await removeUnreadable(this.#store, kind, entry);
+    }
+    const objects = [...cache.values()].filter(
       (object) =>
         object.management !== "objects" &&
         (namespace === undefined || object.namespace === namespace),
     );
     let isEmpty = true;
     for (const object of objects) {
+      const { revision } = cache.get(object) ?? object;
       if (!(await isWanted())) return true;
       // Only an object that really runs needs time to stop.
       const gracePeriodSeconds = object.management === "status" ? undefined : 0;
-      const { isGone } = await deleteObject(this.#store, kind, object, { gracePeriodSeconds });
+      // Any version from before the container was last checked may go, or a busy object would stay.
+      const { isGone } = await deleteObject(this.#store, kind, object, {
+        gracePeriodSeconds,
+        onlyAt: revision,
+      });
       if (!isGone) isEmpty = false;
     }
     return isEmpty;

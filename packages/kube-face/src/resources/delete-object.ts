@@ -41,6 +41,8 @@ export async function deleteObject(
     if (current === undefined) return { isGone: true, object: undefined };
     const shown = shownObject(kind, current);
     checkPreconditions(kind, shown, options);
+    if (options.onlyAt !== undefined && options.onlyAt !== current.revision)
+      return { isGone: false, object: shown };
     const isHeld =
       hasFinalizers(current.stored) ||
       hasContents(kind) ||
@@ -97,6 +99,7 @@ async function markDeleted(
     serverMetadata["deletionTimestamp"] = timestamp(Date.now() + seconds * 1_000);
     if (isBuiltIn(kind, "Pod")) serverMetadata["deletionGracePeriodSeconds"] = seconds;
   }
+  const cache = await store.cacheOf(kind);
   const { object } = await attemptWrite(store, {
     kind,
     namespace: current.namespace,
@@ -105,6 +108,9 @@ async function markDeleted(
     serverMetadata,
     change: (shown = {}) => {
       checkPreconditions(kind, shown, options);
+      // The write has read the object again.
+      if (options.onlyAt !== undefined && options.onlyAt !== cache.get(current)?.revision)
+        throw new BackendError("conflict", "the object was modified");
       if (options.propagationPolicy !== "Foreground") return shown;
       const finalizers = new Set(finalizersOf(shown)).add(foregroundFinalizer);
       return withMetadata(shown, { finalizers: [...finalizers] });

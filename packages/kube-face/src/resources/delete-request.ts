@@ -1,5 +1,6 @@
 /** A request to delete one object, and the check of its preconditions. */
 
+import type { Revision } from "@engenho/sdk";
 import { conflict } from "../http/api-error.ts";
 import type { Kind } from "../kinds/kind.ts";
 import { type JsonObject, plainText } from "../values/json.ts";
@@ -8,6 +9,8 @@ import { objectAt } from "../values/read.ts";
 export interface DeleteOptions {
   /** The `uid` and `resourceVersion` that the object must have. */
   readonly preconditions?: JsonObject;
+  /** The revision that the server itself has judged. At any other, the object is left as it is. */
+  readonly onlyAt?: Revision;
   readonly gracePeriodSeconds?: number | undefined;
   readonly propagationPolicy?: string | undefined;
 }

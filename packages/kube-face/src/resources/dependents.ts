@@ -2,18 +2,15 @@
 
 import type { CachedObject } from "../cache/cached-object.ts";
 import type { Kind } from "../kinds/kind.ts";
-import { type Json, type JsonObject, withMetadata } from "../values/json.ts";
-import { at, listAt } from "../values/read.ts";
+import { withMetadata } from "../values/json.ts";
+import { at } from "../values/read.ts";
+import { ownersOf } from "./finalizers.ts";
 import type { ObjectStore } from "./object-store.ts";
 import { writeObject } from "./write-object.ts";
 
 export interface Dependent {
   readonly kind: Kind;
   readonly object: CachedObject;
-}
-
-export function ownersOf(object: JsonObject): readonly Json[] {
-  return listAt(object, "metadata", "ownerReferences");
 }
 
 /** Leaves out managed objects: their system has its own garbage collector. */

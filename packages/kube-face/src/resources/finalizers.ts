@@ -13,6 +13,10 @@ export function finalizersOf(object: JsonObject | undefined): readonly Json[] {
   return listAt(object, "metadata", "finalizers");
 }
 
+export function ownersOf(object: JsonObject): readonly Json[] {
+  return listAt(object, "metadata", "ownerReferences");
+}
+
 export function isBeingDeleted(object: JsonObject | undefined): boolean {
   return textAt(object, "metadata", "deletionTimestamp") !== undefined;
 }

@@ -24,7 +24,10 @@ export const definitionKind: Kind = builtInKind("CustomResourceDefinition");
 
 export class ObjectStore {
   readonly backend: StoreBackend;
+  /** Whether an object can be created only in a namespace that exists. */
   readonly requiresNamespaces: boolean;
+  /** Whether a new object keeps the uid in its manifest. */
+  readonly keepsUids: boolean;
   /** Whether others write to the store, so that a cache can lack an acknowledged write. */
   readonly needsCatchUp: boolean;
   /** Orders this server's writes of each object, and the holders of each lock. */
@@ -40,10 +43,10 @@ export class ObjectStore {
   readonly #listeners = new Set<(kind: Kind, change: Change) => void>();
   #isClosed = false;
 
-  /** @param requiresNamespaces Whether an object can be created only in a namespace that exists. */
-  constructor(backend: StoreBackend, requiresNamespaces: boolean) {
+  constructor(backend: StoreBackend, rules: Pick<ObjectStore, "requiresNamespaces" | "keepsUids">) {
     this.backend = backend;
-    this.requiresNamespaces = requiresNamespaces;
+    this.requiresNamespaces = rules.requiresNamespaces;
+    this.keepsUids = rules.keepsUids;
     this.needsCatchUp = backend.capabilities.externalWrites;
   }
 

@@ -3,6 +3,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { BackendError, type DeleteOptions, type WriteOptions } from "@engenho/sdk";
 import { type CachedObject, cacheKey, notStored, type ObjectKey } from "../cache/cached-object.ts";
+import type { UnreadableEntry } from "../cache/unreadable-entries.ts";
 import { ApiError, refusedByStore } from "../http/api-error.ts";
 import { type Kind, storeKind } from "../kinds/kind.ts";
 import type { JsonObject } from "../values/json.ts";
@@ -155,4 +156,23 @@ export async function removeObject(
   );
   const deleted = await cache.waitFor("deleted", object, object.revision);
   return deleted?.resourceVersion ?? cache.latest;
+}
+
+/**
+ * Deletes exactly the revision that was seen. Its finalizers cannot be read, so none delays it.
+ *
+ * @throws BackendError `conflict`
+ */
+export async function removeUnreadable(
+  store: ObjectStore,
+  kind: Kind,
+  { ref, revision }: UnreadableEntry,
+): Promise<void> {
+  const canCheck = store.preconditionsOf(kind).includes("delete");
+  try {
+    await store.backend.delete(ref, canCheck ? { ifRevision: revision } : {});
+  } catch (error) {
+    if (!BackendError.is(error, "not_found")) throw error;
+  }
+  await (await store.cacheOf(kind)).catchUp();
 }

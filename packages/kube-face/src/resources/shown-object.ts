@@ -43,6 +43,11 @@ function identityOf({ namespace, name, resourceVersion }: CachedObject): JsonObj
   return { name, namespace, resourceVersion: resourceVersion?.toString() };
 }
 
+/** A manifest that was written to the store directly may have no uid of its own. */
+export function uidOf(kind: Kind, { stored, namespace, name }: CachedObject): string {
+  return textAt(stored, "metadata", "uid") ?? derivedUid(kind.group, kind.kind, namespace, name);
+}
+
 function simulatedView(kind: Kind, cached: CachedObject): JsonObject {
   const metadata = objectAt(cached.stored, "metadata");
   const hasGracePeriod = metadata["deletionTimestamp"] !== undefined && kind.kind !== "Namespace";
@@ -55,8 +60,7 @@ function simulatedView(kind: Kind, cached: CachedObject): JsonObject {
     },
     {
       ...identityOf(cached),
-      uid:
-        textAt(metadata, "uid") ?? derivedUid(kind.group, kind.kind, cached.namespace, cached.name),
+      uid: uidOf(kind, cached),
       creationTimestamp: textAt(metadata, "creationTimestamp"),
       deletionGracePeriodSeconds: hasGracePeriod
         ? (metadata["deletionGracePeriodSeconds"] ?? 0)

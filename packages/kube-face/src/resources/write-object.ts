@@ -23,6 +23,7 @@ import { objectAt, textAt } from "../values/read.ts";
 import { claimsOf, takenByOthers } from "./claims.ts";
 import { damageOf } from "./damage.ts";
 import { hasFinalizers, isBeingDeleted, isRemovable, isStopping } from "./finalizers.ts";
+import { withKeptUid } from "./kept-uid.ts";
 import { withKindLock } from "./kind-lock.ts";
 import { definitionKind, namespaceKind, type ObjectStore } from "./object-store.ts";
 import { confirmUnchanged, inTurn, putObject, removeObject, validateObject } from "./persist.ts";
@@ -71,7 +72,8 @@ export async function attemptWrite(
     await checkDefinition(store, request);
   }
 
-  const { next, shown, warnings, claims } = await prepare(store, request, current);
+  const identified = isNew ? await withKeptUid(store, request, isRepair) : request;
+  const { next, shown, warnings, claims } = await prepare(store, identified, current);
   if (isNew && existing !== undefined) throw alreadyExists(kind, name);
   if (!isNew && isSameManifest(current.stored, next.stored)) {
     await confirmUnchanged(store, kind, current);

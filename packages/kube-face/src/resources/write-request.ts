@@ -21,6 +21,8 @@ export interface WriteRequest extends ObjectKey {
   readonly isDryRun?: boolean;
   /** Whether the client sends a whole manifest, which may replace a damaged entry. */
   readonly repairs?: boolean;
+  /** The uid in the client's manifest. */
+  readonly sentUid?: string | undefined;
   /** Metadata that only the server may set, such as `deletionTimestamp`. */
   readonly serverMetadata?: JsonObject;
   /**

@@ -1,0 +1,127 @@
+/** The commands with which an operator inspects and repairs a store lose nothing. */
+
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { encodeEnvelope } from "@engenho/sdk";
+import { describe, expect, test } from "vitest";
+import { connect } from "../src/kinds/client.ts";
+import { openStore } from "../src/stores/open-store.ts";
+import {
+  configMap,
+  engenho,
+  fileWith,
+  filled,
+  names,
+  start,
+  storeWith,
+  temporaryDirectory,
+} from "./support.ts";
+
+const object = (kind: string, metadata: object): string =>
+  JSON.stringify({ apiVersion: "v1", kind, metadata });
+
+async function uidOf(target: string, store: string): Promise<string> {
+  return JSON.parse((await engenho("get", target, "-o", "json", "-s", store)).stdout).metadata.uid;
+}
+
+async function apply(manifest: string, store: string) {
+  return engenho("apply", "-f", await fileWith("a.yaml", manifest), "-s", store);
+}
+
+const served = (store: string) => start(["serve", store, "--port", "0"]).shows(/ is at (\S+),/);
+
+describe("uids", () => {
+  const damage = (store: string) => writeFile(join(store, "ConfigMap/default/owner.envelope"), "");
+
+  test("an object that is brought back keeps its uid, and copies get their own", async () => {
+    const scratch = await storeWith(configMap("owner"));
+    const uid = await uidOf("cm/owner", scratch);
+    const store = await storeWith((await engenho("get", "cm", "-o", "yaml", "-s", scratch)).stdout);
+    expect(await uidOf("cm/owner", store)).toBe(uid);
+    for (const kind of ["ConfigMap", "Secret"]) {
+      await filled(store, object(kind, { name: "copy", uid }));
+      expect(await uidOf(`${kind}/copy`, store)).not.toBe(uid);
+    }
+    const twins = ["a", "b"].map((name) => object("ConfigMap", { name, uid: "twin" }));
+    await filled(store, twins.join("\n---\n"));
+    expect(await uidOf("cm/a", store)).toBe("twin");
+    expect(await uidOf("cm/b", store)).not.toBe("twin");
+  });
+
+  test("a server keeps the uid in a repair, and warns that a new object gets another", async () => {
+    const store = await storeWith(configMap("owner"));
+    const uid = await uidOf("cm/owner", store);
+    await damage(store);
+    const url = await served(store);
+    await filled(url, object("ConfigMap", { name: "owner", uid }));
+    expect(await uidOf("cm/owner", url)).toBe(uid);
+    const { stderr } = await apply(object("ConfigMap", { name: "new", uid: "old" }), url);
+    expect(stderr).toContain("has a new uid");
+    expect(await uidOf("cm/new", url)).not.toBe("old");
+  });
+
+  test("a repair without a uid takes it from the dependents", async () => {
+    const store = await storeWith(configMap("owner"));
+    const uid = await uidOf("cm/owner", store);
+    const owner = { apiVersion: "v1", kind: "ConfigMap", name: "owner", uid };
+    const namesake = { ...owner, uid: "another" };
+    const dependents = [
+      { name: "a", ownerReferences: [{ ...namesake, apiVersion: "example.com/v1" }] },
+      { name: "b", namespace: "apps", ownerReferences: [namesake] },
+      { name: "c", ownerReferences: [owner] },
+    ];
+    await filled(store, dependents.map((one) => object("Secret", one)).join("\n---\n"));
+    await damage(store);
+    await filled(store, configMap("owner"));
+    expect(await uidOf("cm/owner", store)).toBe(uid);
+  });
+});
+
+test("a command that reads does not finish a deletion", async () => {
+  async function terminating(): Promise<string> {
+    const address = await storeWith(object("ConfigMap", { name: "a", namespace: "shop" }));
+    await using store = await openStore(address);
+    const metadata = { name: "shop", deletionTimestamp: "2020-01-01T00:00:00Z" };
+    await store.apply("json", Buffer.from(object("Namespace", metadata)));
+    return address;
+  }
+  const store = await terminating();
+  const terminal = { print() {}, log() {}, environment: {}, untilInterrupted: async () => {} };
+  const reader = await connect(terminal, store, "read");
+  // A server that starts later shows that the reader has had the time.
+  const url = await served(await terminating());
+  await expect.poll(() => names("ns", url), { timeout: 60_000 }).not.toContain("shop");
+  await reader[Symbol.asyncDispose]();
+  expect(await names("cm", store)).toBe("configmap/a");
+});
+
+test("apply warns of plain text among ciphertext, and delete removes ciphertext", async () => {
+  const address = await temporaryDirectory();
+  const store = await openStore(address);
+  for (const [kind, text] of Object.entries({ Secret: "k8s:enc:kms:v2:\0", ConfigMap: "k8s\0" })) {
+    const ref = { kind, name: "old", namespace: "shop" };
+    await store.apply("native", encodeEnvelope({ ref, payload: Buffer.from(text) }));
+  }
+  await store.close();
+  expect((await apply(object("Secret", { name: "a" }), address)).stderr).toContain("plain text");
+  expect((await apply(configMap("a"), address)).stderr).toBe("");
+  const deleted = await engenho("delete", "secret", "old", "-n", "shop", "-s", address);
+  expect(deleted).toMatchObject({ status: 0, stdout: "secret/old deleted" });
+  expect((await apply(object("Secret", { name: "b" }), address)).stderr).toBe("");
+});
+
+test("a part inside another part's directory keeps its objects", async () => {
+  const mix =
+    "{ routes: [{ kinds: [Secret], store: ./data/secrets }], otherwise: ./data, misplaced: move }";
+  const file = await fileWith(
+    "m.yaml",
+    `faces: [{ name: shop, protocol: kubernetes, port: 0, store: ${mix} }]`,
+  );
+  await filled(file, configMap("a") + object("Secret", { name: "login" }));
+  expect(await engenho("serve", file)).toMatchObject({ status: 0 });
+  expect(await names("cm,secrets", file)).toBe("configmap/a\nsecret/login");
+  expect(await engenho("doctor", file)).toMatchObject({
+    status: 0,
+    stdout: expect.stringMatching(/note .*secrets is another store/),
+  });
+});
