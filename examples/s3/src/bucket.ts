@@ -1,8 +1,11 @@
 /** The driver: four calls on the objects under one prefix of a bucket. */
 
+import { createHash } from "node:crypto";
 import * as s3 from "@aws-sdk/client-s3";
 import { BackendError } from "@engenho/sdk";
 import type { ObjectStore } from "@engenho/sdk/object-store";
+
+const credentialErrors = new Set(["CredentialsProviderError", "ExpiredToken", "InvalidToken"]);
 
 /** @param prefix Ends with a slash. */
 export function openBucket(config: s3.S3ClientConfig, Bucket: string, prefix: string): ObjectStore {
@@ -28,6 +31,10 @@ export function openBucket(config: s3.S3ClientConfig, Bucket: string, prefix: st
         const { Body } = await client.send(command, { abortSignal });
         return await Body?.transformToByteArray();
       } catch (error) {
+        if (error instanceof s3.InvalidObjectState) {
+          const reason = `${prefix + key} is archived: restore it, and remove the lifecycle rule`;
+          throw new BackendError("permission_denied", reason, { cause: error });
+        }
         return error instanceof s3.NoSuchKey ? undefined : rethrow(error);
       }
     },
@@ -43,8 +50,22 @@ export function openBucket(config: s3.S3ClientConfig, Bucket: string, prefix: st
     async remove(keys, abortSignal) {
       const Objects = keys.map((key) => ({ Key: prefix + key }));
       const command = new s3.DeleteObjectsCommand({ Bucket, Delete: { Objects, Quiet: true } });
+      // The client sends a newer checksum, and older servers insist on this one.
+      command.middlewareStack.add(
+        (next) => (args) => {
+          const { headers, body } = args.request as {
+            headers: Record<string, string>;
+            body: string;
+          };
+          headers["content-md5"] = createHash("md5").update(body).digest("base64");
+          return next(args);
+        },
+        { step: "build" },
+      );
       const { Errors: [failed] = [] } = await client.send(command, { abortSignal }).catch(rethrow);
-      if (failed !== undefined) throw new Error(`cannot remove ${failed.Key}: ${failed.Message}`);
+      if (failed === undefined) return;
+      const code = failed.Code === "AccessDenied" ? "permission_denied" : "unavailable";
+      throw new BackendError(code, `cannot remove ${failed.Key}: ${failed.Message}`);
     },
     close: () => client.destroy(),
   };
@@ -58,10 +79,18 @@ function statusOf(error: unknown): number | undefined {
  * Names the errors that repeating a request cannot cure. The SDK treats all others as an outage.
  */
 function rethrow(cause: unknown): never {
-  const { name, message } = cause as Error;
+  const { name, message, $response } = cause as s3.S3ServiceException;
+  const status = statusOf(cause);
+  // The client has corrected its clock by this reply.
+  if (name === "RequestTimeTooSkewed") throw cause;
+  const region = $response?.headers["x-amz-bucket-region"];
+  if (status === 301 || (name === "AuthorizationHeaderMalformed" && region !== undefined)) {
+    const reason = `the bucket is in another region: add ?region=${region ?? "NAME"} to the address`;
+    throw new BackendError("invalid_reference", reason, { cause });
+  }
   if (name === "NoSuchBucket") throw new BackendError("not_found", message, { cause });
-  if (statusOf(cause) === 501) throw new BackendError("unsupported", message, { cause });
-  if (statusOf(cause) === 403 || name === "CredentialsProviderError")
+  if (status === 501) throw new BackendError("unsupported", message, { cause });
+  if (status === 401 || status === 403 || credentialErrors.has(name))
     throw new BackendError("permission_denied", message, { cause });
   throw cause;
 }

@@ -17,6 +17,7 @@ function open(address: string, create = true): Promise<StoreBackend> {
 test.each([
   "s3://bucket",
   "s3://bucket/",
+  "s3://bucket--usw2-az1--x-s3/a",
   "s3://bucket/a//b",
   "s3://bucket/a/../b",
   "s3://key:secret@bucket/a",
@@ -30,6 +31,12 @@ test("the key names the server, and ignores a trailing slash", () => {
   const local = { AWS_ENDPOINT_URL: "http://127.0.0.1:9000" };
   expect(parse("s3://bucket/a/").key).toBe(parse("s3://bucket/a?poll=5s").key);
   expect(parse("s3://bucket/a", local).key).not.toBe(parse("s3://bucket/a").key);
+});
+
+test("the suite stays inside the store's prefix", () => {
+  expect(plugin.testing?.scratch("s3://bucket/shop?poll=1s", "a")).toBe(
+    "s3://bucket/shop/scratch-a?poll=1s",
+  );
 });
 
 describe.skipIf(running === undefined)("on a real server", () => {
@@ -60,6 +67,18 @@ describe.skipIf(running === undefined)("on a real server", () => {
     }
     await using store = await open(addressOf("crowded"));
     expect(store.resourceCount()).toBe(0);
+  });
+
+  test("purge leaves only a checkpoint of the current objects", async () => {
+    const store = await open(`${addressOf("purged")}&purge=true`);
+    const manifest = Buffer.from("{ apiVersion: v1, kind: Secret, metadata: { name: a } }");
+    await store.delete((await store.apply("yaml", manifest)).ref);
+    await store.close();
+    const config = { endpoint: `${running?.url}`, forcePathStyle: true };
+    const objects = openBucket(config, `${running?.bucket}`, "purged/");
+    onTestFinished(() => objects.close?.());
+    const { keys } = await objects.list("", new AbortController().signal);
+    expect(keys).toEqual([expect.stringContaining("2.checkpoint"), "engenho-format"]);
   });
 
   test("a store inside another one's prefix is separate", async () => {

@@ -2,99 +2,159 @@
 
 import { BackendError } from "../contract/index.ts";
 import { checkpointKey, Listing } from "./keys.ts";
-import type { LogState } from "./log-state.ts";
-import { prepareRecord, type StoredRecord } from "./records.ts";
+import { LogCost } from "./log-cost.ts";
+import { LogState } from "./log-state.ts";
+import { notStored, prepareRecord, type StoredRecord } from "./records.ts";
 import type { Requests } from "./requests.ts";
 
-/** One more request costs about as much time as this many bytes. */
-const requestBytes = 64 * 1024;
-
-/** A small store gets a checkpoint after 256 small commits. */
-const leastLogBytes = 256 * requestBytes;
-
 /**
- * Only the writer of every 32nd commit considers a checkpoint, so that handles seldom both write
- * one.
+ * Unless the log is large, only the writer of every 32nd commit considers a checkpoint, so that
+ * handles seldom both write one.
  */
 const commitsPerCheck = 32;
+
+const consequence = "the store keeps growing, and deleted data stays in it";
 
 /** Creates a checkpoint, which allows the removal of the commits up to `floor`. */
 export async function writeCheckpoint(
   requests: Requests,
   checkpoint: StoredRecord,
   floor: number,
-): Promise<string> {
+): Promise<void> {
   const key = checkpointKey(checkpoint.position, floor);
-  await requests.create(key, await prepareRecord(requests, key, checkpoint));
-  return key;
+  if (await requests.create(key, await prepareRecord(requests, key, checkpoint))) return;
+  // Another handle's checkpoint under this key is as good.
+  if ((await requests.get(key)) === undefined) throw notStored(key);
 }
 
-/**
- * Writes a checkpoint when the commits since the last one cost as much to read as the whole store.
- * That bounds both the time to open a store and the bytes written for each write.
- */
+/** Runs one clean-up at a time. If one fails, the log grows, but nothing is lost. */
 export class Checkpoints {
-  /** Why the last checkpoint or clean-up failed. The log then grows, but nothing is lost. */
-  lastError: string | null = null;
   readonly #requests: Requests;
-  /** The position of the newest checkpoint that this handle knows. */
-  #position = 0;
-  /** The cost of reading the commits after it, in bytes. */
-  #logBytes = 0;
+  #cost = new LogCost(new LogState());
+  #lastError: string | null = null;
+  /** How many clean-ups of any handle had left their objects behind at the last whole list. */
+  #unfinished = 0;
   #running: Promise<void> | undefined;
+  /** A commit that was made during the running clean-up, and may need another. */
+  #deferred: (() => void) | undefined;
 
   constructor(requests: Requests) {
     this.#requests = requests;
   }
 
   /** Counts a commit of any handle. */
-  count({ changes }: StoredRecord): void {
-    this.#logBytes += changes.reduce((sum, one) => sum + (one.envelope?.length ?? 0), requestBytes);
+  count(commit: StoredRecord, state: LogState): void {
+    this.#cost.count(commit, state);
   }
 
   /** The state has been read from a checkpoint, or is empty. */
-  startAt(position: number): void {
-    this.#position = position;
-    this.#logBytes = 0;
+  startAt(state: LogState): void {
+    this.#cost = new LogCost(state);
+    this.#deferred = undefined;
+  }
+
+  /** Takes note of a list of all objects. */
+  survey(listing: Listing): void {
+    this.#unfinished = listing.unfinishedCleanUps();
+  }
+
+  diagnostics(): Readonly<Record<string, unknown>> {
+    const checkpointError = this.#lastError;
+    if (checkpointError !== null)
+      return {
+        checkpointError,
+        problems: [`the clean-up failed, so ${consequence}: ${checkpointError}`],
+      };
+    const advice = "check that writers may delete objects";
+    if (this.#unfinished > 1)
+      return {
+        checkpointError,
+        problems: [`clean-ups remove nothing, so ${consequence}: ${advice}`],
+      };
+    // A single one may still be running.
+    if (this.#unfinished === 1)
+      return {
+        checkpointError,
+        warnings: [`the last clean-up has not finished; if that lasts, ${advice}`],
+      };
+    return { checkpointError };
   }
 
   /** Starts a checkpoint in the background, if one is due after this handle's commit. */
   consider(committed: number, state: LogState): void {
-    if (committed % commitsPerCheck !== 0 || this.#running !== undefined) return;
-    const dueAtBytes = Math.max(state.bytes, leastLogBytes);
-    if (this.#logBytes < dueAtBytes) return;
-    this.#running = this.#write(state.toCheckpoint(), dueAtBytes)
-      .then(
-        () => null,
-        (error: unknown) => BackendError.from(error).message,
-      )
-      .then((lastError) => {
-        this.lastError = lastError;
-        this.#running = undefined;
-      });
+    const isUrgent = this.#cost.hasManyBytes && this.#lastError === null;
+    if (!isUrgent && !(committed % commitsPerCheck === 0 && this.#isDue)) return;
+    if (this.#running !== undefined) this.#deferred = () => this.consider(committed, state);
+    else void this.#run(this.#shorten(state.toCheckpoint()));
+  }
+
+  /** Removes what the commits up to `floor` have deleted or replaced. */
+  async purge(floor: number, currentState: () => Promise<LogState>): Promise<void> {
+    while (this.#running !== undefined) await this.#running;
+    await this.#run(this.#purge(floor, currentState));
   }
 
   /** Resolves when no checkpoint is being written. Never rejects. */
   async idle(): Promise<void> {
-    await this.#running;
+    while (this.#running !== undefined) await this.#running;
   }
 
-  async #write(checkpoint: StoredRecord, dueAtBytes: number): Promise<void> {
-    const counted = this.#logBytes;
+  get #isDue(): boolean {
+    return this.#cost.hasManyBytes || this.#cost.hasManyCommits;
+  }
+
+  /** Returns the task, whose failure the caller may ignore. */
+  #run(task: Promise<void>): Promise<void> {
+    const end = (error: string | null): void => {
+      const deferred = this.#deferred;
+      this.#lastError = error;
+      this.#running = undefined;
+      this.#deferred = undefined;
+      deferred?.();
+    };
+    this.#running = task.then(
+      () => end(null),
+      (error: unknown) => end(BackendError.from(error).message),
+    );
+    return task;
+  }
+
+  async #listAll(): Promise<Listing> {
+    const cost = this.#cost;
     const listing = new Listing(await this.#requests.list(""));
+    cost.noteCheckpoint(listing.checkpoint?.position ?? 0);
+    return listing;
+  }
+
+  async #shorten(checkpoint: StoredRecord): Promise<void> {
+    const listing = await this.#listAll();
     const previous = listing.checkpoint?.position ?? 0;
-    const commitsSince = checkpoint.position - previous;
-    if (previous > this.#position && commitsSince * requestBytes < dueAtBytes) {
-      // Another handle has written one meanwhile.
-      this.#position = previous;
-      this.#logBytes = Math.max(commitsSince, 0) * requestBytes;
-      return;
-    }
-    if (commitsSince <= 0 || !listing.reaches(checkpoint.position)) return;
+    // Another handle has written one meanwhile.
+    if (!this.#isDue || previous >= checkpoint.position) return this.survey(listing);
+    if (!listing.reaches(checkpoint.position)) return;
     // The commits since the previous checkpoint stay, for handles that are a little behind.
-    await writeCheckpoint(this.#requests, checkpoint, previous);
-    this.#position = checkpoint.position;
-    this.#logBytes = Math.max(this.#logBytes - counted, 0);
-    await this.#requests.remove(listing.coveredBy(previous));
+    await this.#write(checkpoint, previous);
+    await this.#removeCovered(listing, previous);
+  }
+
+  async #purge(upTo: number, currentState: () => Promise<LogState>): Promise<void> {
+    const checkpoint = (await currentState()).toCheckpoint();
+    const floor = Math.min(upTo, checkpoint.position);
+    const listing = await this.#listAll();
+    if (!listing.reaches(checkpoint.position)) return;
+    if (listing.floor < floor) await this.#write(checkpoint, floor);
+    await this.#removeCovered(listing, Math.max(listing.floor, floor));
+  }
+
+  async #write(checkpoint: StoredRecord, floor: number): Promise<void> {
+    // A rollback meanwhile replaces the cost, and this position means nothing to the new one.
+    const cost = this.#cost;
+    await writeCheckpoint(this.#requests, checkpoint, floor);
+    cost.noteCheckpoint(checkpoint.position);
+  }
+
+  async #removeCovered(listing: Listing, floor: number): Promise<void> {
+    await this.#requests.remove([...listing.coveredBy(floor), ...listing.expiredRequests]);
+    this.#unfinished = 0;
   }
 }

@@ -36,6 +36,12 @@ export interface CommitterParts {
 /** Writers take turns after the second loss, so this is reached only if the system misbehaves. */
 const maxLosses = 64;
 
+/**
+ * After this long without a commit, a writer checks that the log is still the one that it read. A
+ * commit on top of another history would make the store corrupt.
+ */
+const trustedMs = 5_000;
+
 /** Plans a put or remove of one resource. */
 export function planChange(change: Change, expected: Expected): Planner {
   return (state) => {
@@ -93,8 +99,8 @@ export class Committer {
   async #commitSome(): Promise<void> {
     const { replica, clock, onCommitted } = this.#parts;
     const id = newId();
+    if (replica.quietMs > trustedMs) await replica.verify();
     if (replica.hasFailed) await replica.catchUp();
-    const since = replica.state.position;
     for (let losses = 0; losses < maxLosses; losses++) {
       await this.#turns.wait();
       const began = clock.now();
@@ -120,7 +126,7 @@ export class Committer {
       this.#queue = [...batch.keys(), ...this.#queue];
       // The first loss usually means only that this handle had not polled yet.
       if (losses === 0) continue;
-      await this.#turns.request(id, since, clock.now() - began);
+      await this.#turns.request(id, clock.now() - began);
       await replica.catchUp();
     }
     throw new BackendError("unavailable", "other clients won every race for the log; retry");

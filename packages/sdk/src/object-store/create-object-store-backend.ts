@@ -16,9 +16,16 @@ export interface ObjectStoreOptions extends Omit<BackendOptions, "positions"> {
    */
   readonly readOnly?: boolean | undefined;
   /**
-   * The longest time between two checks for other clients' writes, in milliseconds. Default: 1,000.
+   * The longest time between two checks for other clients' writes, in milliseconds. Default: 1,000,
+   * and 10,000 after a minute without a write.
    */
   readonly pollMs?: number | undefined;
+  /**
+   * If true, `close` removes every deleted or replaced manifest from the objects, and rejects if it
+   * cannot. That uploads the whole store. Default: false, and a handle that stays open removes each
+   * within a day. A read-only handle does neither.
+   */
+  readonly purge?: boolean | undefined;
 }
 
 /** A private hook, through which the conformance suite calls the four methods directly. */
@@ -50,7 +57,10 @@ export async function createObjectStoreBackend(
     await objects?.close?.();
     throw error;
   }
-  const backend = await createBackend(new LogDriver(objects, { create, readOnly, pollMs, clock }), {
+  const purge = options.purge === true;
+  const slowsDown = options.pollMs === undefined;
+  const driver = new LogDriver(objects, { create, readOnly, purge, pollMs, slowsDown, clock });
+  const backend = await createBackend(driver, {
     // Each poll already shows whether the system answers.
     idleSyncMs: Infinity,
     ...options,

@@ -2,6 +2,12 @@
 
 export const formatKey = "engenho-format";
 
+/**
+ * How many commit ids a state remembers. With them, a writer that was paused learns whether its
+ * commit was part of the log, even after a clean-up.
+ */
+export const historyLength = 1_024;
+
 /** The whole store at one position. */
 export interface CheckpointKey {
   readonly key: string;
@@ -27,7 +33,7 @@ interface NumberedKey {
 }
 
 const numberedPattern = /^(\d{16})\.(?:(commit)|checkpoint-(\d{16})|part-[\da-f]{16}-\d+)$/;
-const waitingPattern = /^waiting-\d{16}-([\da-f]{16})-(\d{1,5})$/;
+const waitingPattern = /^waiting-(\d{16})-([\da-f]{16})-(\d{1,5})$/;
 
 /** Every key of this position or a later one sorts after the result. */
 export function prefixOf(position: number): string {
@@ -46,7 +52,7 @@ export function partKey(position: number, id: string, index: number): string {
   return `${prefixOf(position)}.part-${id}-${index}`;
 }
 
-/** @param since The position at which the writer first lost. Earlier requests sort first. */
+/** @param since The position at which the writer asked. Earlier requests sort first. */
 export function waitingKey(since: number, id: string, waitMs: number): string {
   return `waiting-${prefixOf(since)}-${id}-${waitMs}`;
 }
@@ -59,6 +65,9 @@ export class Listing {
   readonly hasFormat: boolean;
   readonly numbered: NumberedKey[] = [];
   readonly waiting: WaitingKey[] = [];
+  /** The keys of requests that are too old for any state to remember whether they were served. */
+  readonly expiredRequests: string[] = [];
+  readonly #floors = new Set<number>();
   /** The newest checkpoint. */
   readonly checkpoint: CheckpointKey | undefined;
   /**
@@ -73,8 +82,11 @@ export class Listing {
   constructor(keys: readonly string[]) {
     this.hasFormat = keys.includes(formatKey);
     for (const key of keys) {
-      const [, id, waitMs] = waitingPattern.exec(key) ?? [];
-      if (id !== undefined) this.waiting.push({ key, id, waitMs: Number(waitMs) });
+      const [, since, id, waitMs] = waitingPattern.exec(key) ?? [];
+      // These keys sort after all numbered ones, so `last` is final.
+      if (id !== undefined && Number(since) + historyLength <= this.last)
+        this.expiredRequests.push(key);
+      else if (id !== undefined) this.waiting.push({ key, id, waitMs: Number(waitMs) });
       const [, digits, commit, floor] = numberedPattern.exec(key) ?? [];
       if (digits === undefined) continue;
       const position = Number(digits);
@@ -82,6 +94,7 @@ export class Listing {
       if (commit !== undefined || floor !== undefined) this.last = position;
       if (floor === undefined) continue;
       this.checkpoint = { key, position, floor: Number(floor) };
+      this.#floors.add(Number(floor));
       this.floor = Math.max(this.floor, Number(floor));
     }
   }
@@ -90,6 +103,12 @@ export class Listing {
   reaches(position: number): boolean {
     if (position === 0 || position <= (this.checkpoint?.position ?? 0)) return true;
     return this.numbered.some((one) => one.isCommit && one.position === position);
+  }
+
+  /** In a list of all objects: how many checkpoints still have the last commit that they cover. */
+  unfinishedCleanUps(): number {
+    return this.numbered.filter(({ isCommit, position }) => isCommit && this.#floors.has(position))
+      .length;
   }
 
   /**

@@ -1,5 +1,6 @@
 /** The Driver on a log of objects. */
 
+import { Buffer } from "node:buffer";
 import { settledWithin } from "../backend/async/timeout.ts";
 import type {
   Clock,
@@ -26,12 +27,25 @@ import { Requests } from "./requests.ts";
 export interface LogSettings {
   readonly create: boolean;
   readonly readOnly: boolean;
+  readonly purge: boolean;
   readonly pollMs: number;
+  /** Whether an idle handle polls less often than `pollMs`. */
+  readonly slowsDown: boolean;
   readonly clock: Clock;
 }
 
 /** How long `close` waits for a checkpoint, in milliseconds. Short commands must finish theirs. */
 const lastCheckpointMs = 10_000;
+
+/** Services charge for each list, so a handle that sees no commit for a while makes fewer. */
+const idleAfterMs = 60_000;
+const idlePollMs = 10_000;
+
+/**
+ * Each purge covers the commits up to the previous one, which every open handle has long read. So
+ * deleted data stays for at most twice this time.
+ */
+const purgeIntervalMs = 12 * 3_600_000;
 
 const rollback = "the objects of the store were replaced by an earlier state";
 
@@ -48,6 +62,8 @@ export class LogDriver implements Driver {
   /** The commits that the replica has applied and the stream has not passed, without holes. */
   #events: (FeedEvent & { type: "changes" })[] = [];
   #isOpened = false;
+  #polledAt = 0;
+  #purgeTimer: unknown;
   /** Whether the log has been rolled back since the last `load`. */
   #isRolledBack = false;
 
@@ -62,11 +78,12 @@ export class LogDriver implements Driver {
     this.#checkpoints = new Checkpoints(requests);
     this.#replica = new Replica(requests, {
       applied: (commit, changes) => {
-        this.#checkpoints.count(commit);
+        this.#checkpoints.count(commit, this.#replica.state);
         if (!this.#isOpened) return;
         this.#events.push({ type: "changes", position: BigInt(commit.position), changes });
         this.#poller.wake();
       },
+      listedAll: (listing) => this.#checkpoints.survey(listing),
       skipped: () => this.#jumped(),
       rolledBack: () => {
         this.#isRolledBack = true;
@@ -84,6 +101,7 @@ export class LogDriver implements Driver {
   async load(): Promise<LoadedStore> {
     if (!this.#isOpened) await openFormat(this.#requests, this.#settings);
     await this.#replica.catchUp();
+    if (!this.#isOpened && !this.#settings.readOnly) this.#schedulePurge();
     this.#isOpened = true;
     this.#isRolledBack = false;
     return { entries: this.#replica.state.entries(), position: this.#position, consistent: true };
@@ -102,7 +120,11 @@ export class LogDriver implements Driver {
     const puts = entries.map(({ ref, envelope }) => ({ ref, envelope }));
     return this.#write((state) => {
       const others = state.entries().filter(({ ref }) => !kept.has(referenceKey(ref)));
-      return { changes: [...others.map(({ ref }) => ({ ref })), ...puts] };
+      const changed = puts.filter(({ ref, envelope }) => {
+        const stored = state.get(ref);
+        return stored === undefined || Buffer.compare(stored.envelope, envelope) !== 0;
+      });
+      return { changes: [...others.map(({ ref }) => ({ ref })), ...changed] };
     });
   }
 
@@ -117,13 +139,45 @@ export class LogDriver implements Driver {
   }
 
   diagnostics(): Readonly<Record<string, unknown>> {
-    return { checkpointError: this.#checkpoints.lastError };
+    return this.#checkpoints.diagnostics();
   }
 
   async close(): Promise<void> {
+    const { clock, purge, readOnly } = this.#settings;
+    clock.clearTimeout(this.#purgeTimer);
     const idle = this.#committer.idle().then(() => this.#checkpoints.idle());
-    await settledWithin(this.#settings.clock, idle, lastCheckpointMs);
-    await this.#requests.close();
+    await settledWithin(clock, idle, lastCheckpointMs);
+    try {
+      if (purge && !readOnly && this.#isOpened) await this.#purge(Infinity);
+    } finally {
+      await this.#requests.close();
+    }
+  }
+
+  #schedulePurge(): void {
+    const { position } = this.#replica.state;
+    this.#purgeTimer = this.#settings.clock.setTimeout(() => {
+      this.#schedulePurge();
+      // The diagnostics report a failure.
+      this.#purge(position).catch(() => {});
+    }, purgeIntervalMs);
+    (this.#purgeTimer as Partial<NodeJS.Timeout>).unref?.();
+  }
+
+  #purge(floor: number): Promise<void> {
+    return this.#checkpoints.purge(floor, async () => {
+      await this.#replica.verify();
+      await this.#replica.catchUp();
+      return this.#replica.state;
+    });
+  }
+
+  async #catchUpIfDue(): Promise<void> {
+    const { clock, slowsDown } = this.#settings;
+    const isIdle = slowsDown && !this.#replica.hasFailed && this.#replica.quietMs > idleAfterMs;
+    if (isIdle && clock.now() - this.#polledAt < idlePollMs) return;
+    this.#polledAt = clock.now();
+    await this.#replica.catchUp();
   }
 
   get #position(): Position {
@@ -150,13 +204,13 @@ export class LogDriver implements Driver {
 
   #jumped(): void {
     this.#events = [];
-    this.#checkpoints.startAt(this.#replica.state.position);
+    this.#checkpoints.startAt(this.#replica.state);
     this.#poller.wake();
   }
 
   async #poll({ after, isWoken }: Poll): Promise<Page> {
     // The replica wakes the poller when it has news, and those need no request.
-    if (!isWoken && after === this.#position) await this.#replica.catchUp();
+    if (!isWoken && after === this.#position) await this.#catchUpIfDue();
     if (this.#isRolledBack)
       return { events: [{ type: "gap", reason: rollback, isOtherHistory: true }], more: false };
     this.#events = this.#events.filter(({ position }) => position > after);

@@ -3,13 +3,8 @@
 import type { StoreChange, StoredEntry } from "../backend/index.ts";
 import type { ResourceRef, Revision } from "../contract/index.ts";
 import { referenceKey } from "../reference/index.ts";
+import { historyLength } from "./keys.ts";
 import { newId, type StoredRecord } from "./records.ts";
-
-/**
- * How many commit ids a state remembers. With them, a writer that was paused learns whether its
- * commit was part of the log, even after a clean-up.
- */
-const historyLength = 1_024;
 
 /** The id makes it unique, even if the bucket is restored from a backup and positions repeat. */
 export function revisionOf({ position, id }: Pick<StoredRecord, "position" | "id">): Revision {

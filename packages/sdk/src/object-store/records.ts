@@ -1,6 +1,8 @@
 /** Reads and writes commits and checkpoints. A large one is split over several objects. */
 
+import { Buffer } from "node:buffer";
 import { randomBytes } from "node:crypto";
+import { BackendError } from "../contract/index.ts";
 import { partKey } from "./keys.ts";
 import {
   type Change,
@@ -51,9 +53,21 @@ export async function prepareRecord(
   if (groups.length <= 1) return encodeObject({ key, id, history, parts: 0, changes });
   await inParallel(groups.length, parallelParts, async (index) => {
     const part = { key: partKey(position, id, index), id, history: [], parts: 0 };
-    await requests.create(part.key, encodeObject({ ...part, changes: groups[index] ?? [] }));
+    const bytes = encodeObject({ ...part, changes: groups[index] ?? [] });
+    if (await requests.create(part.key, bytes)) return;
+    // Usually an earlier attempt has stored it. Otherwise the record could never be read.
+    const stored = await requests.get(part.key, bytes.length);
+    if (stored === undefined || Buffer.compare(stored, bytes) !== 0) throw notStored(part.key);
   });
   return encodeObject({ key, id, history, parts: groups.length, changes: [] });
+}
+
+export function notStored(key: string): BackendError {
+  const problem = `the object store refused to create ${key}, but does not have it`;
+  return new BackendError(
+    "unavailable",
+    `${problem}: retry, and check that create returns false only if the key exists`,
+  );
 }
 
 /**

@@ -11,7 +11,7 @@ import {
   type WaitingKey,
 } from "./keys.ts";
 import { LogState } from "./log-state.ts";
-import { corruptObject } from "./object-codec.ts";
+import { corruptObject, decodeObject, type StoredObject } from "./object-codec.ts";
 import { inParallel, readRecord, type StoredRecord } from "./records.ts";
 import type { Requests } from "./requests.ts";
 
@@ -22,6 +22,8 @@ export interface ReplicaObserver {
   skipped(): void;
   /** The log no longer contains the state, as after a restore of the bucket from a backup. */
   rolledBack(): void;
+  /** A list has covered the whole log, as the first one does. */
+  listedAll(listing: Listing): void;
 }
 
 /** Consecutive commits that have been read, and that no list has confirmed yet. */
@@ -55,11 +57,49 @@ export class Replica {
   readonly #observer: ReplicaObserver | undefined;
   /** Whether no reader has seen the state yet, so that it may skip to the newest checkpoint. */
   #isFresh = true;
+  #changedAt: number;
   #running: Promise<void> = Promise.resolve();
 
   constructor(requests: Requests, observer?: ReplicaObserver) {
     this.#requests = requests;
     this.#observer = observer;
+    this.#changedAt = requests.now();
+  }
+
+  /** The time since the state last changed, in milliseconds. */
+  get quietMs(): number {
+    return this.#requests.now() - this.#changedAt;
+  }
+
+  /**
+   * Starts again if another commit has the state's position. A list cannot show that the store was
+   * replaced by one of the same length.
+   */
+  async verify(): Promise<void> {
+    const { state } = this;
+    const { position, id } = state;
+    if (position === 0) return;
+    const commit = await this.#readHead(commitKey(position));
+    if (commit?.id === id) return;
+    const { checkpoint, floor } = new Listing(await this.#requests.list(prefixOf(position)));
+    let stored = floor < position ? commit?.id : undefined;
+    if (checkpoint?.position === position)
+      stored = (await this.#readHead(checkpoint.key))?.history.at(-1);
+    await this.#alone(async () => {
+      if (stored !== undefined && stored !== id && this.state === state) this.#startAgain();
+      await this.#follow(undefined);
+    });
+  }
+
+  /** Reads a record without its parts. Damage is left to the readers that need the record. */
+  async #readHead(key: string): Promise<StoredObject | undefined> {
+    const bytes = await this.#requests.get(key);
+    try {
+      return bytes && decodeObject(key, bytes);
+    } catch (error) {
+      if (BackendError.is(error, "corrupt")) return undefined;
+      throw error;
+    }
   }
 
   /** Resolves when the state includes every commit that existed before this call. */
@@ -128,9 +168,12 @@ export class Replica {
     if (!listing.reaches(position) && listing.last === created?.position && listing.last > position)
       await this.#requests.remove([commitKey(created.position)]);
     if (!listing.hasFormat) {
+      // Whatever is stored here next is another history.
+      if (position > 0) this.#startAgain();
       const reason = `the object ${formatKey} is not listed: the store was removed, or list returns wrong keys`;
       throw new BackendError("unavailable", reason);
     }
+    if (position === 0) this.#observer?.listedAll(listing);
     this.waiting = listing.waiting;
     return listing;
   }
@@ -157,6 +200,7 @@ export class Replica {
         );
       }
       const changes = this.state.apply(commit);
+      this.#changedAt = this.#requests.now();
       this.#observer?.applied(commit, changes);
     }
     if (damage !== undefined) throw damage;
@@ -171,6 +215,7 @@ export class Replica {
       return false;
     }
     this.state = LogState.of(checkpoint);
+    this.#changedAt = this.#requests.now();
     this.#observer?.skipped();
     return true;
   }

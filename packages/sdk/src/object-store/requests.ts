@@ -10,10 +10,24 @@ import { isBytes } from "../contract/is-bytes.ts";
 import type { ObjectStore } from "./object-store.ts";
 
 /**
- * The time limit of each attempt, in milliseconds. The first is short, to replace a dead
+ * The time limits of the first attempts, in milliseconds. They are short, to replace a dead
  * connection.
  */
-const timeoutsMs = [4_000, 10_000, 60_000];
+const firstTimeoutsMs = [4_000, 10_000];
+const laterTimeoutMs = 60_000;
+
+/**
+ * The longest pause before each attempt. Up to half is left out at random, so that throttled
+ * clients do not return together. That outlasts three to six seconds of throttling.
+ */
+const pausesMs = [0, 0, 100, 200, 400, 800, 1_600, 3_200];
+
+/** A call gets more attempts than this only while it is younger than `patienceMs`. */
+const leastAttempts = 3;
+const patienceMs = 8_000;
+
+/** With these errors there is no server that could be throttling. */
+const unreachableCodes: ReadonlySet<unknown> = new Set(["ECONNREFUSED", "ENOTFOUND"]);
 
 /** A large transfer gets more time, at 100 kB per second. */
 const slowestBytesPerMs = 100;
@@ -78,6 +92,10 @@ export class Requests {
     }
   }
 
+  now(): number {
+    return this.#clock.now();
+  }
+
   /** Resolves after a delay, or when the store closes. */
   pause(ms: number): Promise<void> {
     return pause(this.#clock, ms, this.#closing.signal);
@@ -94,8 +112,11 @@ export class Requests {
 
   async #send<T>(name: string, call: (signal: AbortSignal) => Promise<T>, extraMs = 0): Promise<T> {
     let failure: BackendError | undefined;
-    for (const [attempt, timeoutMs] of timeoutsMs.entries()) {
-      if (attempt > 1) await this.pause(100);
+    const deadline = this.now() + patienceMs;
+    for (const [attempt, pauseMs] of pausesMs.entries()) {
+      if (attempt >= leastAttempts && (this.now() > deadline || isUnreachable(failure))) break;
+      if (pauseMs > 0) await this.pause(Math.ceil(pauseMs * (1 - Math.random() / 2)));
+      const timeoutMs = firstTimeoutsMs[attempt] ?? laterTimeoutMs;
       try {
         return await boundedCall((signal) => this.#inFlight.add(Promise.resolve(call(signal))), {
           name,
@@ -120,6 +141,14 @@ function failureOf(cause: unknown): BackendError {
   return BackendError.is(cause)
     ? new BackendError(code, reason, { retryable, outcome: "unknown", cause })
     : new BackendError("unavailable", reason || "the object store did not answer", { cause });
+}
+
+/** Client libraries wrap the system's error in a few of their own. */
+function isUnreachable(error: unknown, depth = 4): boolean {
+  if (depth === 0 || !(error instanceof Error)) return false;
+  return (
+    ("code" in error && unreachableCodes.has(error.code)) || isUnreachable(error.cause, depth - 1)
+  );
 }
 
 function misbehaved(rule: string): BackendError {

@@ -38,10 +38,10 @@ export function objectStoreTesting(
     destroy: (address) =>
       using(address, async (requests) => {
         const keys = await requests.list("");
-        const { numbered, waiting } = new Listing(keys);
+        const { numbered, waiting, expiredRequests } = new Listing(keys);
         await requests.remove(keys.filter((key) => key.startsWith(testKeyPrefix)));
         await requests.remove([...numbered, ...waiting].map(({ key }) => key));
-        await requests.remove([formatKey]);
+        await requests.remove([...expiredRequests, formatKey]);
       }),
 
     async copy(from, to) {

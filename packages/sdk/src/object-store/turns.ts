@@ -48,13 +48,13 @@ export class Turns {
   }
 
   /** Asks the others to wait for the commit with this id, unless they are already doing so. */
-  async request(id: string, since: number, attemptMs: number): Promise<void> {
+  async request(id: string, attemptMs: number): Promise<void> {
     if (this.#replica.waiting.some(({ key }) => key === this.#mine)) return;
     const waitMs = Math.min(
       Math.max(Math.ceil(waitFactor * attemptMs), shortestWaitMs),
       longestWaitMs,
     );
-    this.#mine = waitingKey(since, id, waitMs);
+    this.#mine = waitingKey(this.#replica.state.position, id, waitMs);
     await this.#requests.create(this.#mine, new TextEncoder().encode("\n"));
   }
 

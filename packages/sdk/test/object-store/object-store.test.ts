@@ -178,12 +178,17 @@ describe("a writer that is paused during a clean-up", () => {
 });
 
 test("a create whose replies are all lost is resolved by reading it back", async () => {
-  await using store = await bucket.open(async (request, send) => {
-    const result = send();
-    if (isCommit(request)) throw new Error("connection reset");
-    return result;
-  });
-  const { operation } = await store.apply("native", body("a"), { ifRevision: "absent" });
+  const clock = new ManualClock();
+  await using store = await bucket.open(
+    async (request, send) => {
+      const result = send();
+      if (isCommit(request)) throw new Error("connection reset");
+      return result;
+    },
+    { clock },
+  );
+  const write = store.apply("native", body("a"), { ifRevision: "absent" });
+  const [{ operation }] = await Promise.all([write, clock.move(7_000)]);
   expect([operation, bucket.keys(/commit/).length]).toEqual(["created", 1]);
 });
 
@@ -268,6 +273,7 @@ test("a restore that needs several objects is atomic", async () => {
   const snapshot = await store.snapshot();
   await store.delete(ref("a"));
   await store.apply("native", body("d"));
+  for (const name of ["b", "c"]) await store.apply("native", body(name, "changed"));
   isBroken = true;
   expect(await failure(store.restore(snapshot))).toMatchObject({
     code: "no_space",

@@ -6,7 +6,7 @@
 import { BackendError, decodeEnvelope, type StoreBackend } from "@engenho/sdk";
 import { objectStoreTesting } from "@engenho/sdk/object-store";
 import { ManualClock } from "@engenho/testbed";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { body, ref } from "../backend/support.ts";
 import { Random } from "../hostile/random.ts";
 import { type Network, SimulatedBucket } from "./simulated-bucket.ts";
@@ -156,6 +156,10 @@ async function play(run: Run): Promise<void> {
 test.each(Array.from({ length: seeds }, (_, index) => firstSeed + index))(
   "no acknowledged write is lost, and no refused one appears (seed %i)",
   async (seed) => {
+    // The pauses between attempts must follow the seed too.
+    const jitter = new Random(seed);
+    const spy = vi.spyOn(Math, "random").mockImplementation(() => jitter.below(1_000) / 1_000);
+    onTestFinished(() => spy.mockRestore());
     const run = new Run(seed);
     await play(run);
 

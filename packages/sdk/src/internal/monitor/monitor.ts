@@ -6,7 +6,7 @@ import { BackendError, type Diagnostics, type StoreBackend } from "../../contrac
 import { visible } from "../visible.ts";
 import { gauge, metricsText, processMetrics, RequestMetrics } from "./metrics.ts";
 import { RateLimit } from "./rate-limit.ts";
-import { failureOf, isDisconnected, probe } from "./store-health.ts";
+import { failureOf, isDisconnected, probe, problemsOf } from "./store-health.ts";
 
 /** How often the store's diagnostics are read, and how often an unavailable store is tried. */
 const checkMs = 1_000;
@@ -63,6 +63,7 @@ export class Monitor {
   readonly #outageLimit: RateLimit;
   readonly #probe: SharedCall<void>;
   readonly #loggedDamage = new Set<string>();
+  #loggedProblems: readonly string[] = [];
   /** Why the last probe failed. */
   #outage: string | undefined;
   #isOutageLogged = false;
@@ -147,6 +148,11 @@ export class Monitor {
       gauge("engenho_store_up", "1 unless the store is unavailable or has failed.", Number(isUp)),
       gauge("engenho_store_resources", "Stored resources.", resources),
       gauge("engenho_store_damaged_entries", "Entries that cannot be read.", damaged),
+      gauge(
+        "engenho_store_problems",
+        "Problems that the store reports, such as a failing clean-up.",
+        problemsOf(diagnostics).length,
+      ),
       ...processMetrics(),
     ]);
     return { code: 200, contentType: "text/plain; version=0.0.4; charset=utf-8", body };
@@ -159,6 +165,7 @@ export class Monitor {
     const failure = failureOf(diagnostics);
     if (failure !== undefined) return this.#fail(failure);
     this.#logDamage(diagnostics);
+    this.#logProblems(problemsOf(diagnostics));
     const isInDoubt = this.#outage !== undefined || isDisconnected(diagnostics);
     if (isInDoubt && this.#probe.isIdle) void this.#probe.result();
     this.#logOutage();
@@ -183,6 +190,12 @@ export class Monitor {
         ? `error: the store is unavailable: ${this.#outage}`
         : "the store is available again",
     );
+  }
+
+  #logProblems(problems: readonly string[]): void {
+    for (const problem of problems)
+      if (!this.#loggedProblems.includes(problem)) this.log(`warning: ${problem}`);
+    this.#loggedProblems = problems;
   }
 
   #logDamage({ damaged }: Diagnostics): void {

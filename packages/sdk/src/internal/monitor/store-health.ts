@@ -31,6 +31,11 @@ export function isDisconnected(diagnostics: Diagnostics): boolean {
   );
 }
 
+/** What a store that still answers needs its operator to fix, such as a failing clean-up. */
+export function problemsOf({ problems }: Diagnostics): readonly string[] {
+  return Array.isArray(problems) ? problems.map(String) : [];
+}
+
 /** Reads from the store. Resolves to the reason if that fails, and never rejects. */
 export async function probe(store: StoreBackend): Promise<string | undefined> {
   const options = { signal: AbortSignal.timeout(probeTimeoutMs) };
