@@ -193,6 +193,19 @@ describe.skipIf(server === undefined)("on a shared store", () => {
     expect(lines).toEqual([expect.stringContaining("has changed ConfigMap shop/b")]);
   });
 
+  test("a change between the load and the first watch reaches clients", async () => {
+    const store = await newStore(cluster)();
+    const { ref } = await store.apply("json", Buffer.from(configMap("a", "1")));
+    const racing = overriding(store, {
+      async watch(kind, namespace, format, options) {
+        if (kind === ref.kind) await store.delete(ref);
+        return store.watch(kind, namespace, format, options);
+      },
+    });
+    const { client } = await serve(racing);
+    await expect.poll(() => client.get(a)).toBeUndefined();
+  });
+
   test("another program restores a snapshot of this run, and revisions do not go back", async () => {
     const open = newStore(cluster);
     const { client } = await serve(await open());

@@ -2,6 +2,7 @@
 
 import {
   BackendError,
+  type Cursor,
   formatReference,
   referenceKey,
   type ResourceRef,
@@ -53,12 +54,15 @@ export interface Loaded {
   readonly homes: Homes;
   readonly keys: readonly KeyValue[];
   readonly revision: number;
+  readonly cursors: ReadonlyMap<string, Cursor>;
 }
 
 export class Engine {
   readonly keyspace: Keyspace;
   readonly leases: Leases;
   readonly homes: Homes;
+  /** The point in time at which each kind was loaded. */
+  readonly loadedAt: ReadonlyMap<string, Cursor>;
   /** Called for each published change. */
   onPublish: () => void = () => {};
   readonly #store: StoreBackend;
@@ -83,6 +87,7 @@ export class Engine {
     this.#sender = new Sender(store);
     this.#publisher = new Publisher(options.clock, (change) => this.#publish(change));
     this.homes = loaded.homes;
+    this.loadedAt = loaded.cursors;
     this.keyspace = new Keyspace(loaded.keys, loaded.revision);
     this.leases = new Leases(options.now);
     for (const key of loaded.keys) this.leases.track(undefined, key);

@@ -1,6 +1,7 @@
 /** Reads every key of a store at the start. */
 
 import {
+  type Cursor,
   formatReference,
   type ListOptions,
   type ResourceRef,
@@ -35,6 +36,7 @@ interface LoadedKeys {
    * The `EtcdKey` resources whose key is also stored under its kind, in the same version or later.
    */
   readonly leftovers: readonly Home[];
+  readonly cursors: ReadonlyMap<string, Cursor>;
 }
 
 /**
@@ -50,6 +52,7 @@ export async function loadKeys(
   const keys = new Map<string, FoundKey>();
   const unusable: ResourceRef[] = [];
   const leftovers: Home[] = [];
+  const cursors = new Map<string, Cursor>();
   const setAside = (home: Home): void => {
     if (home.ref.kind === etcdRecordKinds.key) leftovers.push(home);
     else unusable.push(home.ref);
@@ -57,7 +60,9 @@ export async function loadKeys(
   // Heartbeats must go on during a long load, or a standby would take over.
   const slices = TimeSlices.of(systemClock);
   for (const kind of await kindsToRead(store)) {
-    for (const resource of (await store.list(kind, undefined, "native", withoutCopies)).items) {
+    const { items, cursor } = await store.list(kind, undefined, "native", withoutCopies);
+    cursors.set(kind, cursor);
+    for (const resource of items) {
       if (slices.isOver) await slices.pause();
       const { ref, revision } = resource;
       const found = readResource(resource, layout);
@@ -82,7 +87,7 @@ export async function loadKeys(
   for (const ref of unusable) homes.setUnusable(ref, true);
   for (const refs of Map.groupBy(unusable, ({ kind }) => kind).values())
     warn(unusableWarning(refs));
-  return { found: [...keys.values()], leftovers };
+  return { found: [...keys.values()], leftovers, cursors };
 }
 
 export function warnOfMissingNamespaces(homes: Homes, warn: (line: string) => void): void {

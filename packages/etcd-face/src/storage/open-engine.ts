@@ -24,13 +24,13 @@ export async function openEngine(
 ): Promise<Engine> {
   const layout = new Layout(options.prefix);
   const homes = new Homes();
-  const { found, leftovers } = await loadKeys(store, layout, homes, options.warn);
+  const { found, leftovers, cursors } = await loadKeys(store, layout, homes, options.warn);
   let revision = start;
   for (const { modRevision } of found) revision = Math.max(revision, modRevision + 2);
   if (revision >= state.ceiling) await state.raise(revision);
   const adoptedAt = { createRevision: revision - 1, modRevision: revision - 1 };
   const keys = found.map((key) => (key.isAdopted ? { ...key, ...adoptedAt } : key));
-  const loaded = { state, layout, homes, keys, revision };
+  const loaded = { state, layout, homes, keys, revision, cursors };
   await moveKeysToKinds(new Sender(store), loaded, leftovers, options.warn);
   warnOfMissingNamespaces(homes, options.warn);
   return new Engine(store, options, loaded);

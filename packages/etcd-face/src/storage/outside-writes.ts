@@ -1,6 +1,7 @@
 /** Notices restores and the writes of other programs, so that clients never keep a stale view. */
 
 import {
+  type Cursor,
   referenceKey,
   type ResourceRef,
   type Revision,
@@ -31,12 +32,15 @@ export class OutsideWrites {
   readonly #sightings = new Map<string, Sighting>();
   /** The kinds whose changes may have been missed. */
   readonly #kindsToList = new Set<string>();
+  /** A kind's first watch continues from the load, which saves a replay and a list. */
+  readonly #firstCursors: Map<string, Cursor>;
   #hasStateChanged = false;
   #wasReset = false;
 
   constructor(store: StoreBackend, engine: Engine) {
     this.#store = store;
     this.#engine = engine;
+    this.#firstCursors = new Map(store.capabilities.resume ? engine.loadedAt : []);
   }
 
   /** Opens the watches that are missing, because they have failed or their kind is new. */
@@ -80,8 +84,11 @@ export class OutsideWrites {
   async #consume(kind: string): Promise<void> {
     // A signal for each watch, because Node warns of many listeners on one.
     const signal = AbortSignal.any([this.#stop.signal]);
-    let isReplaying = true;
-    for await (const event of await this.#store.watch(kind, undefined, "native", { signal })) {
+    const since = this.#firstCursors.get(kind);
+    this.#firstCursors.delete(kind);
+    const options = since === undefined ? { signal } : { signal, since };
+    let isReplaying = since === undefined;
+    for await (const event of await this.#store.watch(kind, undefined, "native", options)) {
       if (kind === etcdRecordKinds.state) this.#noteState(event);
       else if (event.type === "reset") isReplaying = true;
       else if (event.type === "bookmark") {
