@@ -66,6 +66,8 @@ const longest: Readonly<Record<string, readonly string[]>> = {
     "test/steps.test.ts",
   ],
   "packages/cli": [
+    "test/etcd-tools.test.ts",
+    "test/kubeadm.test.ts",
     "test/kubernetes-storage.test.ts",
     "test/real-cluster/commands.test.ts",
     "test/real-cluster/restores.test.ts",
@@ -91,6 +93,7 @@ const longest: Readonly<Record<string, readonly string[]>> = {
     "test/unusual-backends.test.ts",
     "test/wrapped.test.ts",
   ],
+  "packages/etcd-face": ["test/failover.test.ts"],
   "packages/faces": ["test/conformance.test.ts", "test/interop.test.ts", "test/scattered.test.ts"],
   "packages/kube-face": [
     "test/alike/alike.test.ts",

@@ -18,12 +18,17 @@ let starts = 0;
 export async function startFace(
   workspace: Workspace,
   args: readonly string[],
-): Promise<{ readonly process: ServerProcess; readonly flags: readonly string[] }> {
+): Promise<{
+  readonly process: ServerProcess;
+  readonly flags: readonly string[];
+  readonly url: string;
+}> {
   const name = `face-${++starts}`;
   const started = await workspace.start(name, process.execPath, [bin, "serve", ...args]);
-  const pattern = /^--etcd-servers=.*$/m;
+  const pattern = /^--etcd-servers=(\S+).*$/m;
   await expect.poll(() => workspace.endOfLog(name), patiently).toMatch(pattern);
-  return { process: started, flags: pattern.exec(workspace.endOfLog(name))?.[0].split(" ") ?? [] };
+  const [line = "", url = ""] = pattern.exec(workspace.endOfLog(name)) ?? [];
+  return { process: started, flags: line.split(" "), url };
 }
 
 /** The fields that these tests read. */

@@ -9,6 +9,7 @@ export {
   startControlPlaneOn,
 } from "./kubernetes/control-plane.ts";
 export { startControllers } from "./kubernetes/controllers.ts";
+export { nodeMachineConfiguration, startNodeMachine } from "./kubernetes/node-machine.ts";
 export { emulateNewerNomad, type NewerNomad, type PurgeEvent } from "./nomad/newer-nomad.ts";
 export type { NomadAgent } from "./nomad/nomad-agent.ts";
 export { nomadRequest, type NomadRequest } from "./nomad/nomad-request.ts";
@@ -18,8 +19,14 @@ export { type Network, networkProblem } from "./run/network.ts";
 export type { ServerProcess } from "./run/server-process.ts";
 export { openWorkspace, type Workspace } from "./run/workspace.ts";
 export { ManualClock, settled } from "./manual-clock.ts";
-export { etcd, newestEtcd, oldestEtcd, oldestEtcd36 } from "./servers/etcd.ts";
-export { helm, kubeApiserver, kubeControllerManager, kubectl } from "./servers/kubernetes.ts";
+export { etcd, etcdctl, newestEtcd, oldestEtcd, oldestEtcd36 } from "./servers/etcd.ts";
+export {
+  helm,
+  kubeadm,
+  kubeApiserver,
+  kubeControllerManager,
+  kubectl,
+} from "./servers/kubernetes.ts";
 export { nomad } from "./servers/nomad.ts";
 export { type FoundServer, findServer, ServerMissingError } from "./servers/find-server.ts";
 export type { ServerKind } from "./servers/server-kind.ts";

@@ -2,7 +2,7 @@
  * Runs clients and watches on a system while faults are injected, and checks what they observed.
  */
 
-export { type Relay, startRelay } from "@engenho/conformance";
+export { checkLinearizability, type Operation, type Relay, startRelay } from "@engenho/conformance";
 export { faultsTable, heapLine, roundLine } from "./report.ts";
 export { Random } from "./random.ts";
 export type { Clients, Fault } from "./run-round.ts";

@@ -49,3 +49,18 @@ export const newestEtcd: ServerKind = {
   minimumVersion: "3.7.0",
   go: buildFrom("newest-etcd"),
 };
+
+/** etcd's command-line client. */
+export const etcdctl: ServerKind = {
+  name: "etcdctl",
+  variable: "ENGENHO_ETCDCTL",
+  minimumVersion: "3.5.0",
+  versionArguments: ["version"],
+  versionPattern: /^etcdctl version: (\S+)$/m,
+  isSlowToBuild: true,
+  go: {
+    ...buildFrom("etcdctl"),
+    package: "go.etcd.io/etcd/etcdctl/v3",
+    duration: "half a minute after etcd",
+  },
+};

@@ -62,3 +62,19 @@ export const helm: ServerKind = {
   isSlowToBuild: true,
   go: { directory, package: "helm.sh/helm/v3/cmd/helm", duration: "a minute after kubectl" },
 };
+
+/** Its package also has the kubelet and the control plane, which would take long to build. */
+export const kubeadm: ServerKind = {
+  name: "kubeadm",
+  variable: "ENGENHO_KUBEADM",
+  minimumVersion: "1.31",
+  versionArguments: ["version", "--output=short"],
+  versionPattern: /^v([\d.]+)/m,
+  isSlowToBuild: true,
+  conda: {
+    package: "kubernetes-server",
+    version: "1.34.3",
+    program: "kubeadm",
+    keepsAllFiles: true,
+  },
+};

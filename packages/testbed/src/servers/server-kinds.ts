@@ -1,7 +1,7 @@
 /** Every kind of server that some package's tests need. */
 
-import { etcd, newestEtcd, oldestEtcd, oldestEtcd36 } from "./etcd.ts";
-import { helm, kubeApiserver, kubeControllerManager, kubectl } from "./kubernetes.ts";
+import { etcd, etcdctl, newestEtcd, oldestEtcd, oldestEtcd36 } from "./etcd.ts";
+import { helm, kubeadm, kubeApiserver, kubeControllerManager, kubectl } from "./kubernetes.ts";
 import { minio } from "./minio.ts";
 import { nomad } from "./nomad.ts";
 import { oldestPostgres, pgbouncer, postgres } from "./postgres.ts";
@@ -16,6 +16,7 @@ export const serverKinds: readonly ServerKind[] =
   process.env["CI"] === "true"
     ? [
         etcd,
+        etcdctl,
         oldestEtcd,
         oldestEtcd36,
         newestEtcd,
@@ -23,6 +24,7 @@ export const serverKinds: readonly ServerKind[] =
         kubectl,
         kubeControllerManager,
         helm,
+        kubeadm,
         nomad,
         valkey,
         minio,
