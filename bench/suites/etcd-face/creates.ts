@@ -2,11 +2,34 @@
 
 import { once } from "node:events";
 import { connect } from "node:http2";
-import { kubeApiserver, serverForTests, startControlPlaneOn } from "@engenho/testbed";
+import {
+  kubeApiserver,
+  postgres,
+  serverForTests,
+  startControlPlaneOn,
+  startPostgres,
+} from "@engenho/testbed";
 import type { BenchCase, Contestant } from "../../src/bench-case.ts";
-import { configMap, face, inParallel, reference, type ServerKind } from "./servers.ts";
+import { configMap, face, inParallel, reference, type ServerKind, startFace } from "./servers.ts";
 
 const server = await serverForTests(kubeApiserver);
+const postgresServer = await serverForTests(postgres);
+
+const faceOnPostgres: ServerKind = {
+  name: `etcd face, PostgreSQL ${postgresServer?.version}`,
+  async start() {
+    if (postgresServer === undefined) throw new Error("PostgreSQL is missing");
+    const database = await startPostgres(postgresServer);
+    const started = await startFace(`${database.address}?store=plane`);
+    return {
+      ...started,
+      async [Symbol.asyncDispose]() {
+        await started[Symbol.asyncDispose]();
+        await database.close();
+      },
+    };
+  },
+};
 
 function creating(kind: ServerKind, clients: number): Contestant {
   return {
@@ -43,15 +66,26 @@ function creating(kind: ServerKind, clients: number): Contestant {
   };
 }
 
-export const createCases: readonly BenchCase[] = (server === undefined ? [] : [1, 32]).map(
-  (clients) => ({
-    name: `ConfigMap creates through kube-apiserver, ${clients} at once`,
+function createCase(kind: ServerKind, clients: number, atLeast: number): BenchCase {
+  const where = kind === faceOnPostgres ? " on PostgreSQL" : "";
+  return {
+    name: `ConfigMap creates through kube-apiserver${where}, ${clients} at once`,
     measures: "rate",
     unit: "creates/s",
     operations: { full: 1_500, small: 500, tiny: 4 },
     rounds: { full: 7, small: 3, tiny: 1 },
-    subject: creating(face, clients),
+    subject: creating(kind, clients),
     floor: creating(reference, clients),
-    bar: { atLeast: 0.9 },
-  }),
-);
+    bar: { atLeast },
+  };
+}
+
+const postgresCases =
+  postgresServer === undefined
+    ? []
+    : [createCase(faceOnPostgres, 1, 0.7), createCase(faceOnPostgres, 32, 0.9)];
+
+export const createCases: readonly BenchCase[] =
+  server === undefined
+    ? []
+    : [createCase(face, 1, 0.9), createCase(face, 32, 0.9), ...postgresCases];

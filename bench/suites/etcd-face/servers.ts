@@ -15,6 +15,7 @@ export interface Server extends AsyncDisposable {
   residentBytes(): number;
   /** Waits for deferred work, such as writing a journal's files. */
   idle(): Promise<void>;
+  kill(): Promise<void>;
 }
 
 export interface ServerKind {
@@ -24,13 +25,14 @@ export interface ServerKind {
 
 export const face: ServerKind = {
   name: "etcd face, journaled directory",
-  async start() {
-    const [port = 0] = await freePorts(1);
-    const address = `dir:${join(makeDirectory(), "store")}?journal=true`;
-    const args = [command, "serve", address, "--protocol", "etcd", "--port", `${port}`];
-    return startServer(process.execPath, args, `http://127.0.0.1:${port}`);
-  },
+  start: () => startFace(`dir:${join(makeDirectory(), "store")}?journal=true`),
 };
+
+export async function startFace(address: string, ...flags: readonly string[]): Promise<Server> {
+  const [port = 0] = await freePorts(1);
+  const args = [command, "serve", address, "--protocol", "etcd", "--port", `${port}`, ...flags];
+  return startServer(process.execPath, args, `http://127.0.0.1:${port}`);
+}
 
 export const reference: ServerKind = {
   name: `etcd ${realEtcd?.version}`,
@@ -49,7 +51,12 @@ export const reference: ServerKind = {
   },
 };
 
-async function startServer(file: string, args: readonly string[], url: string): Promise<Server> {
+/** Resolves when `/health` answers. */
+export async function startServer(
+  file: string,
+  args: readonly string[],
+  url: string,
+): Promise<Server> {
   const workspace = await openWorkspace();
   // An empty environment, so that both run with their default settings.
   const child = await workspace.start("server", file, args, { environment: {} });
@@ -70,8 +77,12 @@ async function startServer(file: string, args: readonly string[], url: string): 
     residentBytes: () =>
       Number(/VmRSS:\s*(\d+)/.exec(readFileSync(`${directory}/status`, "utf8"))?.[1]) * 1024,
     async idle() {
-      // Longer than the pause after which the journal writes its files.
-      for (let before = -1; cpuSeconds() - before > 0.01; await sleep(1_200)) before = cpuSeconds();
+      // Longer than the pause after which the journal writes its files. Heartbeats count as idle.
+      for (let before = -1; cpuSeconds() - before > 0.03; await sleep(1_200)) before = cpuSeconds();
+    },
+    kill() {
+      child.signal("SIGKILL");
+      return child.ended;
     },
     [Symbol.asyncDispose]: () => workspace.close(),
   };
