@@ -3,7 +3,7 @@
 import { BackendError, redactAddress } from "@engenho/sdk";
 import { isClusterFile, readOneFace } from "../cluster-file/read-cluster-file.ts";
 import { type Command, exactly, UsageError } from "../command.ts";
-import { identify, isOutdated } from "../mix/identify.ts";
+import { identify, isOutdated, substituteOf } from "../mix/identify.ts";
 import { Parts } from "../mix/parts.ts";
 import { writeLayout } from "../mix/write-records.ts";
 import { withLockAdvice } from "../stores/open-reader.ts";
@@ -53,6 +53,11 @@ async function forgetPart(parts: Parts, address: string): Promise<string> {
   if (layout !== undefined && forgotten !== undefined) {
     const remaining = layout.parts.filter((one) => one !== forgotten);
     await writeLayout(parts, identity, { ...layout, parts: remaining }, found);
+    const copy = substituteOf(parts, identity, forgotten);
+    if (copy?.membershipIn(mix)?.layout) {
+      await copy.setMemberships(copy.membershipsBesides(mix));
+      return `the old copy ${copy.address} now takes the place of ${address}`;
+    }
     return `forgot ${address}; a garbage collector will delete the objects that only its resources owned`;
   }
   const part = parts.all.find((one) => one.address === address);

@@ -1,7 +1,7 @@
 /** `engenho snapshot`, `restore` and `copy`: commands that read or replace a whole store. */
 
 import { withoutRecord } from "@engenho/faces/internal";
-import { BackendError, decodeSnapshot, encodeSnapshot } from "@engenho/sdk";
+import { BackendError, decodeEnvelope, decodeSnapshot, encodeSnapshot } from "@engenho/sdk";
 import { mixRecordKind, skippedKindsOf, withSkippedKinds } from "@engenho/sdk/internal";
 import { isClusterFile } from "../cluster-file/read-cluster-file.ts";
 import { copyRecord } from "../mix/single-store.ts";
@@ -131,7 +131,8 @@ async function fill(
 ): Promise<void> {
   const isDryRun = options["dry-run"] === true;
   const canReplace = options["replace"] === true;
-  const record = whole.entries.find(({ ref }) => ref.kind === mixRecordKind);
+  const recordEntry = whole.entries.find(({ ref }) => ref.kind === mixRecordKind);
+  const record = recordEntry && decodeEnvelope(recordEntry.envelope).payload;
   const entries = withoutRecord(whole.entries);
   const source = record ? { ...whole, entries, bytes: encodeSnapshot(entries) } : whole;
   const content = (count: number): string => `${address} already has ${counted(count, "resource")}`;
@@ -142,7 +143,7 @@ async function fill(
     throw new BackendError("conflict", `${content(count)}: ${fix}`);
   };
   await using store = await openFor(terminal, address, isDryRun ? "preview" : "create", {
-    restore: { snapshot: source.bytes, isReplacing, checkCount },
+    restore: { snapshot: source.bytes, record, isReplacing, checkCount },
   }).catch((error: unknown) => {
     throw withLockAdvice(error, "stop the server first");
   });

@@ -6,8 +6,8 @@ import { BackendError, type Diagnostics, type StoreBackend, wrapBackend } from "
 import { mixRecordKind } from "@engenho/sdk/internal";
 import { diagnosticLines } from "../stores/store-reader.ts";
 import type { Identity } from "./identify.ts";
-import type { Part } from "./part.ts";
-import { decodeRecord, type Membership } from "./record.ts";
+import { Part } from "./part.ts";
+import { decodeRecord, type Layout, type Membership } from "./record.ts";
 
 /** The pause before a watch that an outage has ended is opened again. */
 const retryMs = 250;
@@ -68,6 +68,7 @@ export class Guard {
       const layouts = layoutsIn(memberships);
       if (layouts.some(({ unfinished }) => unfinished === "restore")) this.#restoring.add(part);
       else this.#restoring.delete(part);
+      if (identity && layouts[0]) void this.#checkCopies(identity, layouts[0]);
       const routes = layouts.map((layout) => layout.routes);
       if (accepted.some((one) => isDeepStrictEqual(one, routes))) return;
       this.#fail(
@@ -76,6 +77,23 @@ export class Guard {
           : `another command has changed the routes of ${part.address}: start again with its cluster file`,
       );
     });
+  }
+
+  /** Finds a part that was copied to another address, where the mix now goes on. */
+  async #checkCopies({ mix, layout, found }: Identity, latest: Layout): Promise<void> {
+    if (latest.oldest <= (layout?.oldest ?? 0)) return;
+    for (const { plan, slot } of found.keys()) {
+      const part = new Part(plan, slot.part);
+      try {
+        await part.slot.read();
+        if (part.isOlderThan(mix, latest))
+          this.#fail(
+            `another command has replaced ${part.address} with a copy: start again with its cluster file`,
+          );
+      } catch {
+        // A part that cannot be read accepts no writes either.
+      }
+    }
   }
 
   async #watch(part: Part, check: (memberships: readonly Membership[]) => void): Promise<void> {

@@ -45,7 +45,7 @@ function compare({ all }: Parts, mix: string): Identity {
       hasAddressOf(part, recorded);
     const part =
       all.find((one) => one.membershipIn(mix)?.part === recorded.id) ?? all.find(isAtAddress);
-    if (part === undefined) lost.push(recorded);
+    if (part === undefined || (layout && part.isOlderThan(mix, layout))) lost.push(recorded);
     else found.set(part, recorded);
   }
   return { mix, layout, found, lost };
@@ -63,7 +63,7 @@ function isOfAnotherFile(parts: Parts, { layout, found, lost }: Identity): boole
   if (lost.length === 0 || !layout?.isAdopted || layout.writer === parts.face.writer) return false;
   if (parts.routed.some(({ absence }) => absence !== undefined)) return false;
   const mayBeEmptied = (part: Part): boolean =>
-    part.isEmpty && (part.isShared || lost.some(({ key }) => key === part.key));
+    part.isEmpty && (part.isShared || lost.some((one) => hasAddressOf(part, one)));
   return parts.routed.some(
     (part) =>
       !found.has(part) &&
@@ -110,22 +110,49 @@ export function checkIdentity(parts: Parts, identity: Identity, isReplacing: boo
 }
 
 /** A restore through a second cluster file must not replace a part of the first. */
-function canRebuild(parts: Parts, { layout }: Identity, lost: RecordedPart): boolean {
-  return layout?.writer === parts.face.writer || parts.all.some(({ key }) => key === lost.key);
+function canRebuild(parts: Parts, identity: Identity, lost: RecordedPart): boolean {
+  if (identity.layout?.writer === parts.face.writer) return true;
+  const hasMoved = isElsewhere(identity);
+  return parts.all.some((part) => (hasMoved ? hasAddressOf(part, lost) : part.key === lost.key));
+}
+
+/** Whether every part that was found has been renamed or copied. */
+function isElsewhere({ found }: Identity): boolean {
+  return [...found].every(([part, recorded]) => part.key !== recorded.key);
+}
+
+/** The store that the file names in place of a lost part. */
+export function substituteOf(
+  { all }: Parts,
+  { mix, found }: Identity,
+  lost: RecordedPart,
+): Part | undefined {
+  const others = all.filter((part) => !found.has(part));
+  return (
+    others.find((part) => part.membershipIn(mix)?.part === lost.id) ??
+    others.find((part) => hasAddressOf(part, lost))
+  );
 }
 
 function describeLoss(parts: Parts, identity: Identity, lost: RecordedPart): string {
-  const inPlace = parts.all.find((part) => !identity.found.has(part) && hasAddressOf(part, lost));
-  const failure = inPlace?.absence?.code === "internal" ? ` (${inPlace.absence.reason})` : "";
+  const substitute = substituteOf(parts, identity, lost);
+  const forget = forgetCommand(parts, lost.address);
+  if (substitute?.membershipIn(identity.mix)?.layout)
+    return `${substitute.address} is an old copy of the part ${lost.address}, so it may lack resources or have deleted ones: use the current one, or accept this copy with ${forget}`;
+  const failure = substitute?.absence?.code === "internal" ? ` (${substitute.absence.reason})` : "";
   const problem =
-    inPlace === undefined
-      ? `the part ${lost.address} is no longer in the file: correct its address, or move its resources with retired: [${JSON.stringify(lost.address)}]`
-      : `the part ${inPlace.address} is missing, emptied or replaced${failure}: mount its disk or bring back its data`;
-  const forget = `go on without its resources with ${forgetCommand(parts, lost.address)}`;
-  if (canRebuild(parts, identity, lost))
-    return `${problem}; if it is lost, run ${restoreCommand(parts)}, or ${forget}`;
-  const others = [...identity.found.keys()].map(({ address }) => address).join(", ");
-  return `${problem}; if another cluster file uses ${others || "these stores"}, use its routes or other stores; if the part is lost, ${forget}`;
+    substitute === undefined
+      ? `the part ${lost.address} is no longer in the file: correct its address`
+      : `the part ${substitute.address} is missing, emptied or replaced${failure}: mount its disk or bring back its data`;
+  if (canRebuild(parts, identity, lost)) {
+    const retire = `, or move its resources with retired: [${JSON.stringify(lost.address)}]`;
+    return `${problem}${substitute ? "" : retire}; if it is lost, replace all parts with ${restoreCommand(parts)}, or go on without its resources with ${forget}`;
+  }
+  // Retiring the part from here could empty a mix that is in use.
+  const others = [...identity.found.keys()].map(({ address }) => address).join(", ") || "this";
+  return isElsewhere(identity)
+    ? `${problem}; if ${others} is a copy that you want to use without it, run ${forget}`
+    : `${problem}; if another cluster file uses ${others}, use its routes or other stores; if the part is lost, run ${forget}, after which a restore can refill it`;
 }
 
 export function restoreCommand({ face }: Parts): string {

@@ -1,11 +1,15 @@
 /** The command's own reasons to refuse a move, and its summary of one. */
 
+import { setTimeout as sleep } from "node:timers/promises";
 import { type Misplaced, type Survey, unreadableError } from "@engenho/faces/internal";
 import { formatReference } from "@engenho/sdk";
 import { forgetCommand, type Identity, refuse } from "./identify.ts";
 import type { Part } from "./part.ts";
 import { expendableKinds, type Parts } from "./parts.ts";
-import { hasRecordedRoutes } from "./write-records.ts";
+import { busyMessage, hasRecordedRoutes } from "./write-records.ts";
+
+/** A move that makes no progress for this long is taken to be interrupted. */
+const stalledMs = 3_000;
 
 /** One line for each kind and pair of parts, such as `Secret: moved 2 from ./rest to ./secrets`. */
 export function summaryOf(
@@ -59,6 +63,18 @@ export function checkMoveIsSafe(parts: Parts, identity: Identity, survey: Survey
       `${part.address} holds ${formatReference(leaving.ref)} and is not known as a part, so it may be another store: use an empty one, or to take all its resources, first list it under retired instead`,
     );
   }
+}
+
+/**
+ * Shared parts have no lock. With two movers, the slower one could write a resource again after the
+ * faster one has finished and a client has deleted it.
+ */
+export async function refuseRunningMove({ all }: Parts, { layout }: Identity): Promise<void> {
+  if (layout?.unfinished !== "move" || !all.some(({ isShared }) => isShared)) return;
+  const counts = (): string => all.map(({ store }) => store.resourceCount()).join();
+  const before = counts();
+  await sleep(stalledMs);
+  if (counts() !== before) refuse(busyMessage);
 }
 
 function isForeign(

@@ -25,8 +25,15 @@ import {
   refuse,
   restoreCommand,
 } from "./identify.ts";
-import { checkMoveIsSafe, sharingProblem, sourcesOf, summaryOf } from "./moves.ts";
+import {
+  checkMoveIsSafe,
+  refuseRunningMove,
+  sharingProblem,
+  sourcesOf,
+  summaryOf,
+} from "./moves.ts";
 import type { Parts } from "./parts.ts";
+import { decodeRecord } from "./record.ts";
 import { warningsAtClose, warningsAtStart } from "./warnings.ts";
 import { hasReplacedRoutes, recordLayout } from "./write-records.ts";
 
@@ -88,6 +95,7 @@ export class MixOpener {
     const survey = await findMisplaced(assembly);
     if (restore !== undefined) {
       this.#refuseIfShared();
+      if (restore.record !== undefined) this.#refuseOnePart(restore.record);
       const retired = assembly.retired.reduce((sum, part) => sum + part.resourceCount(), 0);
       restore.checkCount(face.resourceCount() + retired + face.diagnostics().counts.damaged);
       const changesAtOpen = survey.misplaced.length + this.#identity.lost.length > 0;
@@ -132,7 +140,7 @@ export class MixOpener {
     // Only the records can show that an absent part is new, and has not been lost.
     const isKnownAsNew = this.#identity.layout !== undefined;
     if (this.#mode === "read" && isKnownAsNew) return false;
-    if (this.#mode !== "create") throw absence;
+    if (this.#mode !== "create" && !isKnownAsNew) throw absence;
     await parts.create(absent);
     if (parts.all.some(({ isEmpty }) => !isEmpty))
       this.#report(absent.map(({ address }) => `created the part ${address}`));
@@ -145,6 +153,7 @@ export class MixOpener {
     // A lost part is dropped in the same write that marks the restore which is to refill it.
     const restore = this.#isPartlyRestored || lost.length > 0 ? "restore" : null;
     if (survey.misplaced.length > 0) {
+      await refuseRunningMove(parts, this.#identity);
       const sources = sourcesOf(parts, survey);
       this.#identity = await recordLayout(parts, this.#identity, restore ?? "move", sources);
       // A server with the earlier routes could write until it saw the new records.
@@ -201,6 +210,19 @@ export class MixOpener {
       for (const part of parts.routed) guard.follow(part, this.#identity);
     this.#guard = guard;
     return guard.store;
+  }
+
+  /** @param record The record in the snapshot, which shows that it is of a single part. */
+  #refuseOnePart(record: Uint8Array): void {
+    const source = decodeRecord(record, "the snapshot")?.find(
+      ({ mix }) => mix === this.#identity.mix,
+    );
+    const all = source?.layout?.parts ?? [];
+    const part = all.find(({ id }) => id === source?.part);
+    if (part === undefined || all.length === 1) return;
+    refuse(
+      `the snapshot has only the part ${part.address}, and would empty the others: restore it to that part's own address`,
+    );
   }
 
   #refuseIfShared(): void {

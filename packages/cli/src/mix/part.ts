@@ -1,7 +1,7 @@
 /** One open store of a cluster file's face, with its record. */
 
 import { RecordSlot } from "@engenho/faces/internal";
-import { BackendError, type StoreBackend } from "@engenho/sdk";
+import { BackendError, redactAddress, type StoreBackend } from "@engenho/sdk";
 import type { PartPlan } from "../cluster-file/read-cluster-file.ts";
 import { at } from "../files/read-input.ts";
 import {
@@ -10,7 +10,7 @@ import {
   type OpenMode,
   type OpenOptions,
 } from "../stores/open-options.ts";
-import { decodeRecord, encodeRecord, type Membership } from "./record.ts";
+import { decodeRecord, encodeRecord, type Layout, type Membership } from "./record.ts";
 
 export class Part {
   readonly plan: PartPlan;
@@ -49,7 +49,7 @@ export class Part {
   }
 
   get key(): string {
-    return this.plan.value.key;
+    return redactAddress(this.plan.value.key);
   }
 
   /** Whether a restart may empty it. */
@@ -78,6 +78,11 @@ export class Part {
 
   membershipIn(mix: string): Membership | undefined {
     return this.memberships.find((one) => one.mix === mix);
+  }
+
+  /** Whether the mix has changed without this store, which is therefore an old copy of its part. */
+  isOlderThan(mix: string, { oldest }: Layout): boolean {
+    return (this.membershipIn(mix)?.layout?.generation ?? Infinity) < oldest;
   }
 
   /** A membership without a layout is left over from an interrupted start, and does not count. */

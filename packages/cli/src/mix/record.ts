@@ -26,6 +26,13 @@ export interface RecordedRoute {
 export interface Layout {
   /** The copy with the highest generation counts. */
   readonly generation: number;
+  /**
+   * A generation that every part has reached since resources last changed their place. A store with
+   * a lower one is an old copy of a part.
+   */
+  readonly oldest: number;
+  /** False from such a change until `oldest` has been raised. */
+  readonly isSettled: boolean;
   /** Identifies the host, cluster file and face that wrote it. */
   readonly writer: string;
   /** Whether the parts had resources before they had records. */

@@ -1,7 +1,7 @@
 /** Handles a store that is opened by its own address, and may be a part of a mix. */
 
 import { RecordSlot } from "@engenho/faces/internal";
-import { decodeEnvelope, type SnapshotEntry, type StoreBackend } from "@engenho/sdk";
+import type { StoreBackend } from "@engenho/sdk";
 import type { PartPlan } from "../cluster-file/read-cluster-file.ts";
 import type { OpenPurpose } from "../stores/open-options.ts";
 import { Guard } from "./guard.ts";
@@ -45,9 +45,8 @@ function refuseToServePart({ memberships, key, address }: Part): void {
 }
 
 /** Lets the finished copy of a part take the original's place in its mix. */
-export async function copyRecord(record: SnapshotEntry, target: StoreBackend): Promise<void> {
+export async function copyRecord(record: Uint8Array, target: StoreBackend): Promise<void> {
   const slot = new RecordSlot(target);
   await slot.read();
-  if (slot.isUsable && slot.body === undefined)
-    await slot.write(decodeEnvelope(record.envelope).payload);
+  if (slot.isUsable && slot.body === undefined) await slot.write(record);
 }

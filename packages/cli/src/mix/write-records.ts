@@ -15,9 +15,13 @@ const maxAttempts = 20;
 /** A store that gives one of these errors for its first record is remembered by its address. */
 const rejections = new Set(["invalid_manifest", "invalid_reference", "permission_denied"]);
 
-/** Whether the file's routes are the recorded ones. */
+export const busyMessage = "another command is changing this mix: try again when it has finished";
+
+/** Whether the file's routes are the recorded ones, apart from new stores for lost parts. */
 export function hasRecordedRoutes(parts: Parts, { layout, found }: Identity): boolean {
-  return isDeepStrictEqual(routesOf(parts, found), layout?.routes);
+  const ids = new Set([null, ...[...found.values()].map(({ id }) => id)]);
+  const recorded = layout?.routes.map((one) => (ids.has(one.part) ? one : { ...one, part: "new" }));
+  return isDeepStrictEqual(routesOf(parts, found), recorded);
 }
 
 /**
@@ -51,13 +55,14 @@ export async function recordLayout(
   );
   for (let attempt = 1; ; attempt++) {
     const identity = identify(parts);
-    if (hasChangedMeanwhile(parts, checked, identity, unfinished))
-      refuse("another command is changing this mix: try again when it has finished");
+    if (hasChangedMeanwhile(parts, checked, identity, unfinished)) refuse(busyMessage);
     try {
       const found = await withIds(listed, identity);
       const routes = routesOf(parts, found);
       const layout = {
         generation: identity.layout?.generation ?? 0,
+        oldest: identity.layout?.oldest ?? 0,
+        isSettled: staysSettled(identity, routes),
         writer: parts.face.writer,
         isAdopted: identity.layout?.isAdopted ?? listed.some(({ isEmpty }) => !isEmpty),
         parts: [...found.values()],
@@ -66,12 +71,36 @@ export async function recordLayout(
         unfinished,
       };
       await writeLayout(parts, identity, layout, found);
+      if (unfinished !== "move") await settle(parts);
       return identify(parts);
     } catch (error) {
       if (!BackendError.is(error, "conflict") || attempt === maxAttempts) throw error;
       await parts.readRecords();
     }
   }
+}
+
+function staysSettled({ layout, found }: Identity, routes: Layout["routes"]): boolean {
+  if (layout === undefined) return true;
+  return (
+    layout.isSettled &&
+    layout.unfinished !== "move" &&
+    isDeepStrictEqual(layout.routes, routes) &&
+    [...found].every(([part, { key }]) => part.key === key)
+  );
+}
+
+/** This is a second write, because only now has every part reached the generation. */
+async function settle(parts: Parts): Promise<void> {
+  const identity = identify(parts);
+  const { layout, found } = identity;
+  if (layout === undefined || layout.isSettled) return;
+  await writeLayout(
+    parts,
+    identity,
+    { ...layout, oldest: layout.generation, isSettled: true },
+    found,
+  );
 }
 
 function previousOf(before: Layout | undefined, routes: Layout["routes"]): Layout["previous"] {
@@ -88,6 +117,7 @@ function hasChangedMeanwhile(
 ): boolean {
   if (now.lost.length > checked.lost.length) return true;
   if (now.layout?.generation === checked.layout?.generation) return false;
+  if (unfinished === "move") return true;
   const expected = [null, unfinished, checked.layout?.unfinished];
   return !hasRecordedRoutes(parts, now) || !expected.includes(now.layout?.unfinished);
 }
@@ -138,7 +168,8 @@ export async function writeLayout(
   for (const part of ordered) {
     const recorded = found.get(part);
     // A part that is not listed still gets the layout, so that it shows the loss of all others.
-    const isWitness = parts.routed.includes(part) && !parts.isEssential(part);
+    const wasWitness = part.membershipIn(mix)?.part === null;
+    const isWitness = parts.routed.includes(part) && (wasWitness || !parts.isEssential(part));
     if (!(recorded?.hasRecord ?? (isWitness && part.slot.isUsable))) continue;
     const membership = { mix, part: recorded?.id ?? null, layout };
     if (!isDeepStrictEqual(part.membershipIn(mix), membership))

@@ -44,6 +44,8 @@ export interface OpenPurpose {
   readonly isProgram?: boolean;
   readonly restore?: {
     readonly snapshot: Uint8Array;
+    /** The mix record that came with the snapshot of a single part. */
+    readonly record: Uint8Array | undefined;
     readonly isReplacing: boolean;
     /** Throws if the command refuses a store with this many entries. */
     readonly checkCount: (count: number) => void;

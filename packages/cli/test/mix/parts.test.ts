@@ -53,6 +53,41 @@ test("a restore rebuilds a lost part, and the old disk is then out of date", asy
   expect((await engenho("serve", site.file)).status).toBe(0);
 });
 
+test("an old copy of a part is refused after a move, until it is accepted", async () => {
+  const site = await siteWith(split);
+  await cp(site.path("secrets"), site.path("old"), { recursive: true });
+  const routes = [{ kinds: ["Secret", "ConfigMap"], store: "./secrets" }];
+  await site.route({ ...split, routes, misplaced: "move" });
+  await engenho("serve", site.file);
+  await rm(site.path("secrets"), { recursive: true });
+  await rename(site.path("old"), site.path("secrets"));
+  expect(await site.refusal()).toContain("is an old copy");
+  await engenho("forget", site.file, "./secrets");
+  expect(await site.shown()).toBe("secret/login");
+});
+
+test("a part's snapshot restores that part, and never the whole mix", async () => {
+  const site = await siteWith(split);
+  await engenho("snapshot", site.path("secrets"), site.path("saved"));
+  await rm(site.path("secrets"), { recursive: true });
+  expect(await site.refusal("restore", site.file, site.path("saved"), "--replace")).toContain(
+    "only the part ./secrets",
+  );
+  await engenho("restore", site.path("secrets"), site.path("saved"));
+  expect(await site.shown()).toBe(both);
+});
+
+test("a restore rebuilds a part in another directory, beside a damaged one", async () => {
+  const [original, site] = [await siteWith(split), await siteWith(split, "")];
+  await cp(original.path("rest"), site.path("rest"), { recursive: true });
+  await site.route("./rest");
+  expect(await site.refusal()).not.toContain("retired");
+  await site.route(split);
+  await writeFile(await site.fileOf("rest", "settings"), "");
+  expect(await engenho("copy", original.file, site.file, "--replace")).toMatchObject({ status: 0 });
+  expect(await site.shown()).toBe(both);
+});
+
 test("forget accepts the loss of only the part that it names", async () => {
   const site = await siteWith(split);
   await rm(site.path("secrets"), { recursive: true });

@@ -96,6 +96,26 @@ describe.skipIf(server === undefined)("a mix on etcd", () => {
     expect((await engenho("serve", old.file)).stderr).toContain("ConfigMap: moved 1");
   });
 
+  test("a server stops when the mix goes on with a copy of its part", async () => {
+    const old = await siteWith(secretsIn("original", at("copying")));
+    const running = await serve(old.file);
+    await engenho("copy", at("original"), at("copy"));
+    await siteWith(secretsIn("copy", at("copying")));
+    expect((await running.ended).stderr).toContain("with a copy");
+    expect(await old.refusal()).toContain("is an old copy");
+  });
+
+  test("a directory of Events shows the loss of the shared part, until that is accepted", async () => {
+    const site = await siteWith({
+      routes: [{ kinds: ["Event"], store: "./events" }],
+      otherwise: at("only"),
+    });
+    await plugin.testing?.destroy(at("only"));
+    expect(await site.refusal()).toContain("is missing");
+    await engenho("forget", site.file, at("only"));
+    expect((await site.apply(secret("new"))).status).toBe(0);
+  });
+
   test("a server stops when a part is emptied, and does not start again", async () => {
     const site = await siteWith(secretsIn("emptied"));
     const running = await serve(site.file);
