@@ -6,7 +6,7 @@ import { BackendError, type Diagnostics, type StoreBackend } from "../../contrac
 import { visible } from "../visible.ts";
 import { gauge, metricsText, processMetrics, RequestMetrics } from "./metrics.ts";
 import { RateLimit } from "./rate-limit.ts";
-import { failureOf, isDisconnected, probe, problemsOf } from "./store-health.ts";
+import { failureOf, isDisconnected, probe, problemsOf, rollbacksOf } from "./store-health.ts";
 
 /** How often the store's diagnostics are read, and how often an unavailable store is tried. */
 const checkMs = 1_000;
@@ -165,7 +165,7 @@ export class Monitor {
     const failure = failureOf(diagnostics);
     if (failure !== undefined) return this.#fail(failure);
     this.#logDamage(diagnostics);
-    this.#logProblems(problemsOf(diagnostics));
+    this.#logProblems([...problemsOf(diagnostics), ...rollbacksOf(diagnostics)]);
     const isInDoubt = this.#outage !== undefined || isDisconnected(diagnostics);
     if (isInDoubt && this.#probe.isIdle) void this.#probe.result();
     this.#logOutage();

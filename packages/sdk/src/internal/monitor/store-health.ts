@@ -36,6 +36,14 @@ export function problemsOf({ problems }: Diagnostics): readonly string[] {
   return Array.isArray(problems) ? problems.map(String) : [];
 }
 
+/** Describes the last loss of writes in the store, or in each part of a mix. */
+export function rollbacksOf(diagnostics: Diagnostics): readonly string[] {
+  return withParts(diagnostics).flatMap(({ backend, feed }) => {
+    const line = (feed as { lastRollback?: string } | undefined)?.lastRollback;
+    return line === undefined ? [] : [`${backend}: ${line}`];
+  });
+}
+
 /** Reads from the store. Resolves to the reason if that fails, and never rejects. */
 export async function probe(store: StoreBackend): Promise<string | undefined> {
   const options = { signal: AbortSignal.timeout(probeTimeoutMs) };
