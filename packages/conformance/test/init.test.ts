@@ -100,6 +100,7 @@ describe("conformance init", () => {
 
   test.each([
     [["init"], "no directory given"],
+    [["init", "a", "--from", "sql"], "--from must be map, log or object-store"],
     [["init", "a", "b"], "one directory at a time: what is b?"],
     [["init", "/dev/null/x"], "/dev/null/x cannot be used: "],
     [["init", "package.json", "--name", "x"], "package.json cannot be used: "],

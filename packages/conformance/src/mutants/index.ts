@@ -2,6 +2,7 @@
  * Backends with one deliberate bug each. They prove that every requirement of the suite can fail.
  */
 
+import { batchMutants } from "./concurrency/batches.ts";
 import { concurrencyMutants } from "./concurrency/races.ts";
 import { capabilityMutants } from "./core/capabilities.ts";
 import { driverMutants } from "./core/drivers.ts";
@@ -59,6 +60,7 @@ export const mutants: readonly Mutant[] = [
   ...preconditionMutants,
   ...readMutants,
   ...concurrencyMutants,
+  ...batchMutants,
   ...externalMutants,
   ...externalEdgeCaseMutants,
   ...jobMutants,

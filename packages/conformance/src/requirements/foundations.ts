@@ -24,4 +24,5 @@ export const foundations: Readonly<Record<string, readonly string[]>> = {
   "CONC-002": singleCalls,
   "CONC-004": preconditions,
   "CONC-013": preconditions,
+  "CONC-017": preconditions,
 };

@@ -2,6 +2,7 @@
 
 export * from "./checks.ts";
 export { optional, repeat, type Script } from "./step.ts";
+export * from "./steps/batches.ts";
 export * from "./steps/driver-audit.ts";
 export * from "./steps/old-cursors.ts";
 export * from "./steps/contents.ts";

@@ -8,19 +8,22 @@ import type { Subcommand } from "../subcommand.ts";
 import { UsageError } from "../usage-error.ts";
 import { kitSource } from "./kit-source.ts";
 import { checkPackageName, pluginPrefix, schemeFor } from "./package-name.ts";
-import { type Project, scaffold } from "./scaffold.ts";
+import { type Project, scaffold, starts } from "./scaffold.ts";
 import { scaffoldProgram } from "./scaffold-program.ts";
 
 const help = `Usage: conformance init <directory> [options]
 
-Creates a plugin package for a new backend: a driver that stores resources in a Map, a plugin, a
-subject, tests and a CI workflow. It passes the suite unchanged; then replace the Map with your
-system. The directory must be empty or missing.
+Creates a plugin package for a new backend: a driver, a plugin, a subject, tests and a CI workflow.
+It passes the suite unchanged; then replace the driver's storage with your system. The directory
+must be empty or missing.
 
 For the directory redis, the package is engenho-backend-redis and its addresses start with redis:.
 The commands find an installed package by that name.
 
 Options:
+  --from START     map (default): a store for one process, in a Map
+                   log: a shared store for a database with transactions, in SQLite
+                   object-store: a shared store for a service like S3, in a directory
   --name NAME      another package name, such as @acme/redis; users then pass --backend
   --language NAME  typescript (default), or python or go for a driver program instead of a package
   --help           print this`;
@@ -40,15 +43,19 @@ export const init: Subcommand = {
     if (another !== undefined) throw new UsageError(`one directory at a time: what is ${another}?`);
     const directory = resolve(path);
     if (values.language !== undefined && values.language !== "typescript") {
-      if (values.name !== undefined)
-        throw new UsageError("--name applies only to --language typescript");
+      for (const option of ["name", "from"] as const) {
+        if (values[option] !== undefined)
+          throw new UsageError(`--${option} applies only to --language typescript`);
+      }
       for (const line of await scaffoldProgram(path, values.language)) terminal.line(line);
       return 0;
     }
+    const start = starts.find((one) => one === (values.from ?? "map"));
+    if (start === undefined) throw new UsageError("--from must be map, log or object-store");
     const given = checkPackageName(values.name ?? basename(directory));
     const scheme = schemeFor(given);
     const name = checkPackageName(values.name ?? pluginPrefix + scheme);
-    const project = { name, scheme, kit: kitSource(directory) };
+    const project = { name, scheme, start, kit: kitSource(directory) };
     await scaffold(directory, project);
     for (const line of nextSteps(project, path)) terminal.line(line);
     return 0;
@@ -56,6 +63,7 @@ export const init: Subcommand = {
 };
 
 const options = {
+  from: { type: "string" },
   name: { type: "string" },
   language: { type: "string" },
   help: { type: "boolean", short: "h" },

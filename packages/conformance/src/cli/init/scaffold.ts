@@ -1,6 +1,6 @@
 /** Writes a new package without overwriting anything. */
 
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { CannotRunError } from "../../runner/results/cannot-run-error.ts";
 import { errorLine } from "../../runner/results/error-line.ts";
@@ -9,10 +9,14 @@ import type { KitSource } from "./kit-source.ts";
 import { pascalCase } from "./package-name.ts";
 import { packageJson, tsconfig, tsconfigBuild } from "./project-settings.ts";
 
+/** What a new driver is built on. Files in `templates/<start>` replace those of the Map. */
+export const starts = ["map", "log", "object-store"] as const;
+
 /** What varies between new packages. */
 export interface Project {
   readonly name: string;
   readonly scheme: string;
+  readonly start: (typeof starts)[number];
   readonly kit: KitSource;
 }
 
@@ -73,10 +77,11 @@ export function refuseNonEmpty(directory: string): void {
 }
 
 /** Reads a template and substitutes the project's names. */
-function filledIn(template: string, { name, scheme }: Project): string {
+function filledIn(template: string, { name, scheme, start }: Project): string {
   // The relative path is the same from `src` and from `dist`.
-  const url = new URL(`../../../templates/backend/${template}`, import.meta.url);
-  return readFileSync(url, "utf8")
+  const common = new URL(`../../../templates/backend/${template}`, import.meta.url);
+  const own = new URL(`../../../templates/${start}/${template}`, import.meta.url);
+  return readFileSync(existsSync(own) ? own : common, "utf8")
     .replaceAll("MyBackend", pascalCase(scheme))
     .replaceAll(/(engenho-backend-)?my-backend/g, (_, prefix) => (prefix ? name : scheme));
 }

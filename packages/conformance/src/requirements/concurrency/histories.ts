@@ -16,6 +16,7 @@ import {
   applyAll,
   forbidResets,
   raceOnRevision,
+  raceTwoBatches,
   raceTwoHandles,
   readDuringOneWrite,
   readDuringWrites,
@@ -156,6 +157,18 @@ export const concurrencyHistoryRequirements: readonly Requirement[] = [
     fix: "Let the system compare and write in one atomic operation: a transaction, a script or a conditional request. Reading the revision first and then writing leaves a gap for the other handle.",
     appliesTo: allOf(declares("sharing", "shared"), supportsAnyPrecondition),
     check: scenarioNeeding("reopen", raceTwoHandles({ rounds: 40 })),
+  }),
+  concurrencyMust({
+    id: "CONC-017",
+    title:
+      "In a `shared` store, each of many concurrent writes gets its own result: a conflict on one resource does not affect the write of another.",
+    why: "A driver that commits its queued writes together can fail them all for one conflict, or give a write its neighbour's result.",
+    fix: 'In a batch, check `expected` for each write, leave out those that fail, and return a result or `"conflict"` for every write, in order.',
+    appliesTo: allOf(
+      declares("sharing", "shared"),
+      supportsPreconditions("create", "replace", "delete"),
+    ),
+    check: scenarioNeeding("reopen", raceTwoBatches({ rounds: 4 })),
   }),
 ];
 
