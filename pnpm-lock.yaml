@@ -253,6 +253,9 @@ importers:
       '@grpc/grpc-js':
         specifier: 'catalog:'
         version: 1.14.7
+      '@types/pg':
+        specifier: 'catalog:'
+        version: 8.23.1
       cbor-x:
         specifier: 'catalog:'
         version: 1.6.9
@@ -274,6 +277,9 @@ importers:
       memory-level:
         specifier: 'catalog:'
         version: 3.1.0
+      pg:
+        specifier: 'catalog:'
+        version: 8.23.1
       unstorage:
         specifier: 'catalog:'
         version: 1.17.6

@@ -40,6 +40,12 @@ const longest: Readonly<Record<string, readonly string[]>> = {
     "test/races.test.ts",
     "test/tasks.test.ts",
   ],
+  "packages/backend-postgres": [
+    "test/conformance.test.ts",
+    "test/database.test.ts",
+    "test/failover.test.ts",
+    "test/interop.test.ts",
+  ],
   "packages/backend-raft": [
     "test/auth.test.ts",
     "test/conformance.test.ts",
@@ -78,6 +84,7 @@ const longest: Readonly<Record<string, readonly string[]>> = {
     "test/units.test.ts",
   ],
   "packages/conformance": [
+    "test/init-starts.test.ts",
     "test/capabilities.test.ts",
     "test/command.test.ts",
     "test/correct-backends.test.ts",

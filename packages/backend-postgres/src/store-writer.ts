@@ -134,8 +134,7 @@ export class StoreWriter {
         lockMs,
         staged?.length,
         writes.map(({ ref }) => keyOf(ref)),
-        // A caller's revision can be any text, including some that PostgreSQL would refuse.
-        writes.map(({ expected }) => expected?.replaceAll(/[^\w-]/g, "?")),
+        writes.map(({ expected }) => expected),
         writes.map(({ entry }) => entry?.envelope.length),
         Buffer.concat(entries.map(({ envelope }) => envelope)),
       ],

@@ -7,8 +7,10 @@ import { join } from "node:path";
 import { createEtcdFace } from "@engenho/etcd-face";
 import {
   minio,
+  postgres,
   serverForTests,
   startMinio,
+  startPostgres,
   startValkey,
   storageTestsForTests,
   valkey,
@@ -27,6 +29,13 @@ const stores: Record<string, (name: string) => string> = {
   "a directory": (name) => join(directory, name),
 };
 const backends: string[] = [];
+
+const sqlServer = program === undefined ? undefined : await serverForTests(postgres);
+if (sqlServer !== undefined) {
+  const database = await startPostgres(sqlServer);
+  afterAll(() => database.close());
+  stores["PostgreSQL"] = (name) => `${database.address}?store=${name}`;
+}
 
 if (process.env["SOAK"] === "true") {
   stores["a journaled directory"] = (name) =>

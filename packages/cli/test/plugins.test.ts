@@ -91,6 +91,18 @@ describe("discovery", () => {
     await expect(registry.resolve("etcd://host:1/p")).rejects.toThrow("@engenho/backend-raft");
   });
 
+  test("an installed package for postgres: keeps its scheme", async () => {
+    const project = await projectWith({
+      "node_modules/engenho-backend-postgres/package.json": "{}",
+    });
+    const from = pathToFileURL(join(project, "node_modules/command/main.js")).href;
+    const schemes = await new PluginRegistry({ from, environment: {} }).schemes();
+    expect(schemes.filter(({ scheme }) => scheme.startsWith("postgres"))).toMatchObject([
+      { scheme: "postgres", origin: { source: "installed" } },
+      { scheme: "postgresql", origin: { module: "@engenho/backend-postgres" } },
+    ]);
+  });
+
   test("a later error of a store in a cluster file loses the password", async () => {
     const failing = foreignPlugin.replace(
       "return createInMemoryBackend(options);",

@@ -106,7 +106,9 @@ export const layers: readonly Layer[] = [
     // The backends are optional peers, which `conformance ADDRESS` loads by name.
     packages: [
       SDK,
-      ...["fs", "kube", "nomad", "raft", "systemd"].map((name) => `@engenho/backend-${name}`),
+      ...["fs", "kube", "nomad", "postgres", "raft", "systemd"].map(
+        (name) => `@engenho/backend-${name}`,
+      ),
     ],
     node: true,
   },

@@ -1,4 +1,4 @@
-/** One connection to the primary, which is opened when it is needed and runs one statement at a time. */
+/** One connection to the primary. It opens on demand, and runs one statement at a time. */
 
 import type { Socket } from "node:net";
 import { BackendError } from "@engenho/sdk";

@@ -11,6 +11,7 @@ const refusals: Readonly<Record<string, readonly [code: ErrorCode, advice: strin
   "3D000": ["not_found", "check the name, or create the database"],
   "40001": ["unavailable", "try again"],
   "40P01": ["unavailable", "try again"],
+  "42": ["unavailable", "restore the tables and the procedure that postgresSchemaSql() defines"],
   "42501": [
     "permission_denied",
     "have an administrator run the SQL that postgresSchemaSql() of @engenho/backend-postgres returns",

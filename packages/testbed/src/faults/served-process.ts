@@ -21,6 +21,8 @@ export interface ServeOptions {
 /** A running server. */
 export interface ServedProcess {
   readonly url: string;
+  /** What it has written to stderr so far. */
+  output(): string;
   /** Sends SIGKILL, and removes the server's temporary files. Idempotent. */
   kill(): Promise<void>;
 }
@@ -54,7 +56,7 @@ export async function startServing(
     });
   });
   const url = await Promise.race([announced, exited]);
-  if (typeof url === "string") return { url, kill };
+  if (typeof url === "string") return { url, output: () => output, kill };
   await kill();
   throw new Error(`engenho serve did not start: ${output}`);
 }

@@ -1,0 +1,111 @@
+/** Several servers on one store, and the promotion of a replica that has missed writes. */
+
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { findServer, pgbouncer, serverForTests, startPgBouncer } from "@engenho/testbed";
+import { checkTwoServers, startRelay, startServing } from "@engenho/testbed/faults";
+import { describe, expect, onTestFinished, test } from "vitest";
+import { manifest, names, open, patiently, put, server, start } from "./support.ts";
+
+const isSoak = process.env["SOAK"] === "true";
+const pooler = await serverForTests(pgbouncer);
+
+interface ConfigMap {
+  readonly metadata: { readonly name: string; readonly resourceVersion: string };
+  readonly data: Readonly<Record<string, string>>;
+}
+
+async function serve(address: string) {
+  const served = await startServing(address, {});
+  onTestFinished(() => served.kill());
+  const url = `${served.url}/api/v1/namespaces/default/configmaps`;
+  return {
+    output: () => served.output(),
+    async create(name: string): Promise<number> {
+      const headers = { "content-type": "application/json" };
+      return (await fetch(url, { method: "POST", headers, body: manifest(name) })).status;
+    },
+    async patch(name: string, patch: object): Promise<number> {
+      const headers = { "content-type": "application/merge-patch+json" };
+      return (
+        await fetch(`${url}/${name}`, { method: "PATCH", headers, body: JSON.stringify(patch) })
+      ).status;
+    },
+    list: async () => ((await (await fetch(url)).json()) as { items?: ConfigMap[] }).items,
+  };
+}
+
+describe.skipIf(server === undefined)("on a real PostgreSQL", { timeout: 300_000 }, () => {
+  test("the clients of two servers see a linearizable history", async () => {
+    await using database = await start();
+    const { writes, violations } = await checkTwoServers({
+      endpoint: { host: "127.0.0.1", port: database.port },
+      addressAt: ({ port }) => `${database.address}?port=${port}`,
+      requests: isSoak ? 100 : 40,
+      kills: isSoak ? 3 : 0,
+    });
+    expect(violations).toEqual([]);
+    expect(writes).toBeGreaterThan(10);
+  });
+
+  test("after a lagging replica is promoted, two servers agree with it and lose none of its writes", async () => {
+    await using primary = await start();
+    await open(primary.address);
+    await using replica = await primary.startReplica();
+    const relay = await startRelay({ host: "127.0.0.1", port: replica.port, delayMs: 5 });
+    onTestFinished(() => relay.close());
+    const through = (port: number) =>
+      `postgresql://postgres@127.0.0.1:${port},127.0.0.1:${primary.port}/postgres`;
+    const early = await serve(through(replica.port));
+    const late = await serve(through(relay.port));
+    expect(await early.create("base")).toBe(201);
+    const head = "SELECT position FROM engenho.engenho_stores";
+    await expect
+      .poll(async () => (await replica.sql(head)) === (await primary.sql(head)), patiently)
+      .toBe(true);
+
+    await replica.kill();
+    expect(await late.create("lost")).toBe(201);
+    expect(await late.patch("base", { data: { lost: "yes" } })).toBe(200);
+    const resourceVersion = (await early.list())?.[0]?.metadata.resourceVersion;
+    relay.block();
+    await primary.kill();
+    await replica.restart();
+    await replica.promote();
+
+    // The same writes again, so that a counter would be back at the same position.
+    await expect.poll(early.list, patiently).toBeDefined();
+    expect(await early.create("kept")).toBe(201);
+    expect(await early.patch("base", { data: { early: "yes" } })).toBe(200);
+    expect(
+      await early.patch("base", { metadata: { resourceVersion }, data: { stale: "yes" } }),
+    ).toBe(409);
+    relay.restore();
+    await expect.poll(() => late.patch("base", { data: { late: "yes" } }), patiently).toBe(200);
+
+    const stored = await names(await open(replica.address));
+    expect(stored).toEqual(["base", "kept"]);
+    for (const one of [early, late]) {
+      const items = await one.list();
+      expect(items?.map(({ metadata }) => metadata.name)).toEqual(stored);
+      expect(items?.[0]?.data).toEqual({ value: "", early: "yes", late: "yes" });
+      await expect.poll(one.output, patiently).toContain("acknowledged writes may be lost");
+    }
+  });
+
+  test.skipIf(pooler === undefined)(
+    "a pooler that switches to a standby causes no stale read",
+    async () => {
+      await using primary = await start();
+      await using bouncer = await startPgBouncer(await findServer(pgbouncer), primary.port);
+      const store = await open(`${bouncer.address}?poll=1h`);
+      await put(store, "a");
+      await writeFile(join(await primary.sql("SHOW data_directory"), "standby.signal"), "");
+      await primary.restart();
+      await expect(names(store)).rejects.toMatchObject({ code: "unavailable" });
+      await expect(put(store, "b")).rejects.toMatchObject({ code: "unavailable", outcome: "none" });
+      await primary.promote();
+      await expect.poll(() => names(store), patiently).toEqual(["a"]);
+    },
+  );
+});

@@ -1,0 +1,99 @@
+/** TLS, passwords and sockets. Each address must lead to the same result as it does in psql. */
+
+import { execFile, execFileSync } from "node:child_process";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { BackendError } from "@engenho/sdk";
+import type { Postgres } from "@engenho/testbed";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { open, server, start } from "./support.ts";
+
+describe.skipIf(server === undefined)("as in psql", () => {
+  let database: Postgres;
+  let home: string;
+  let logins = 0;
+
+  beforeAll(async () => {
+    home = mkdtempSync(join(tmpdir(), "engenho-postgres-"));
+    for (const name of ["localhost", "holder"]) {
+      const command = `req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -keyout ${name}.key -out ${name}.crt -subj /CN=${name}`;
+      execFileSync("openssl", command.split(" "), { cwd: home, stdio: "pipe" });
+    }
+    writeFileSync(join(home, "passwords"), "other:*:*:*:wrong\n*:*:postgres:scram:a\\:b\n", {
+      mode: 0o600,
+    });
+    database = await start({
+      settings: {
+        ssl: "on",
+        ssl_cert_file: join(home, "localhost.crt"),
+        ssl_key_file: join(home, "localhost.key"),
+        ssl_ca_file: join(home, "holder.crt"),
+      },
+      hostRules: [
+        "host all postgres all trust",
+        "hostssl all encrypted all trust",
+        "hostnossl all plain all trust",
+        "hostssl all scram all scram-sha-256",
+        "host all clear all password",
+        "hostssl all holder all cert",
+      ],
+    });
+    for (const role of ["encrypted", "plain", "scram", "clear", "holder"])
+      await database.sql(`CREATE ROLE ${role} LOGIN SUPERUSER PASSWORD 'a:b'`);
+  });
+
+  afterAll(async () => {
+    await database.close();
+    rmSync(home, { recursive: true });
+  });
+
+  test.each([
+    ["postgres@127.0.0.1", "", "TLS"],
+    ["postgres@127.0.0.1", "sslmode=disable", "plain"],
+    ["postgres@127.0.0.1", "sslmode=allow", "plain"],
+    ["encrypted@127.0.0.1", "sslmode=allow", "TLS"],
+    ["plain@127.0.0.1", "sslmode=prefer", "plain"],
+    ["plain@127.0.0.1", "sslmode=require", "permission_denied"],
+    ["postgres@127.0.0.1", "sslmode=require", "TLS"],
+    ["postgres@127.0.0.1", "sslmode=require&sslrootcert=~/holder.crt", "unavailable"],
+    ["postgres@127.0.0.1", "sslmode=verify-ca", "invalid_reference"],
+    ["postgres@127.0.0.1", "sslmode=verify-ca&sslrootcert=~/localhost.crt", "TLS"],
+    ["postgres@127.0.0.1", "sslmode=verify-full&sslrootcert=~/localhost.crt", "unavailable"],
+    ["postgres@localhost", "sslmode=verify-full&sslrootcert=~/localhost.crt", "TLS"],
+    ["postgres@localhost", "sslrootcert=system", "unavailable"],
+    ["holder@127.0.0.1", "sslcert=~/holder.crt&sslkey=~/holder.key", "TLS"],
+    ["holder@127.0.0.1", "", "permission_denied"],
+    ["scram@127.0.0.1", "", "permission_denied"],
+    ["scram:wrong@127.0.0.1", "", "permission_denied"],
+    ["scram@127.0.0.1", "passfile=~/passwords", "TLS"],
+    ["scram:a%3Ab@127.0.0.1", "channel_binding=require", "TLS"],
+    ["clear:a%3Ab@127.0.0.1", "channel_binding=require", "permission_denied"],
+    ["postgres@127.0.0.1", "channel_binding=require", "permission_denied"],
+    ["postgres@127.0.0.1", "dbname=missing", "not_found"],
+    ["postgres@", "sslmode=require", "plain"],
+  ])("%s with %j is %s", async (login, query, expected) => {
+    const address = `postgresql://${login}/postgres?${query.replaceAll("~", home)}`;
+    const env = {
+      HOME: home,
+      PGHOST: database.socketDirectory,
+      PGPORT: `${database.port}`,
+      PGAPPNAME: `login-${logins++}`,
+    };
+    const transport = `SELECT DISTINCT CASE WHEN ssl THEN 'TLS' ELSE 'plain' END
+      FROM pg_stat_ssl JOIN pg_stat_activity USING (pid) WHERE application_name = '${env.PGAPPNAME}'`;
+    const ours = await open(address, env).then(
+      () => database.sql(transport),
+      (error: unknown) => BackendError.from(error).code,
+    );
+    const theirs = await promisify(execFile)(database.psql, ["-wAtc", transport, address], {
+      env,
+    }).then(
+      ({ stdout }) => stdout.trim(),
+      () => "refused",
+    );
+    expect(ours).toBe(expected);
+    expect(theirs).toBe(["TLS", "plain"].includes(expected) ? expected : "refused");
+  });
+});
