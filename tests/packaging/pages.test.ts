@@ -11,7 +11,10 @@ import {
   etcd,
   type EtcdCluster,
   freePorts,
+  type Postgres,
+  postgres,
   serverForTests,
+  startPostgres,
   startEtcd,
   startSystemd,
   type SystemdMachine,
@@ -42,6 +45,9 @@ const exampleEndpoint = "http://127.0.0.1:2379";
 /** The peer URL that pages use. */
 const examplePeer = "http://127.0.0.1:2380";
 const server = await serverForTests(etcd);
+/** The PostgreSQL that pages use. */
+const exampleDatabase = "postgres://postgres@127.0.0.1:5432/postgres";
+const sqlServer = await serverForTests(postgres);
 /** The systemd that pages use. It is replaced, so that no test touches this machine's. */
 const exampleRoot = 'root: "/"';
 const noSystemd = await systemdProblem();
@@ -54,6 +60,7 @@ const kubernetesPrograms = [
   await serverForTests(kubectl),
 ];
 
+let database: Postgres | undefined;
 let machine: SystemdMachine | undefined;
 let cluster: EtcdCluster | undefined;
 /** The cluster in the reader's kubeconfig. */
@@ -67,6 +74,7 @@ beforeAll(async () => {
   environment = await newcomersEnvironment();
   await installEverything();
   if (noSystemd === undefined) machine = await startSystemd();
+  if (sqlServer !== undefined) database = await startPostgres(sqlServer);
   if (server === undefined) return;
   cluster = await startEtcd({ server });
   [peerPort] = await freePorts(1);
@@ -81,6 +89,7 @@ beforeAll(async () => {
 afterAll(async () => {
   await plane?.close();
   await cluster?.close();
+  await database?.close();
   await machine?.close();
   await rm(place, { recursive: true, force: true });
 });
@@ -104,6 +113,10 @@ describe.each([...readmes("packages"), ...manualPages()].filter(({ blocks }) => 
     test.for(blocks)("line $line: $language", async (block, { skip }) => {
       const needsEtcd = [exampleEndpoint, examplePeer].some((url) => block.code.includes(url));
       skip(cluster === undefined && needsEtcd, "there is no etcd");
+      skip(
+        database === undefined && block.code.includes(exampleDatabase),
+        "there is no PostgreSQL",
+      );
       skip(machine === undefined && block.code.includes(exampleRoot), noSystemd);
       skip(plane === undefined && path.includes("kube"), "there is no kube-apiserver");
       await linkVitest(reader.directory);
@@ -185,6 +198,7 @@ function inPlace(code: string): string {
   return code
     .replaceAll("/var/lib/", `${place}/var/lib/`)
     .replaceAll(exampleEndpoint, endpoint)
+    .replaceAll(exampleDatabase, database?.address ?? exampleDatabase)
     .replaceAll(exampleRoot, `root: ${JSON.stringify(machine?.root)}`)
     .replaceAll(examplePeer, `http://127.0.0.1:${peerPort}`);
 }
