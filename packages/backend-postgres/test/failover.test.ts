@@ -93,6 +93,18 @@ describe.skipIf(server === undefined)("on a real PostgreSQL", { timeout: 300_000
     }
   });
 
+  test("a commit whose wait for a synchronous standby is cancelled is not acknowledged", async () => {
+    await using primary = await start({ settings: { synchronous_standby_names: "gone" } });
+    await open(primary.address, { PGOPTIONS: "--synchronous_commit=local" });
+    const store = await open(primary.address, { PGOPTIONS: "--statement_timeout=3s" });
+    await expect(put(store, "a")).rejects.toMatchObject({
+      code: "unavailable",
+      outcome: "unknown",
+    });
+    // A retry must not find the write and call it unchanged.
+    await expect(put(store, "a")).rejects.toMatchObject({ code: "unavailable" });
+  });
+
   test.skipIf(pooler === undefined)(
     "a pooler that switches to a standby causes no stale read",
     async () => {

@@ -4,7 +4,7 @@ import type { Socket } from "node:net";
 import { BackendError } from "@engenho/sdk";
 import type { Client, QueryResultRow } from "pg";
 import { destroy, type Dialer } from "./dialer.ts";
-import { notPrimary, translate } from "./errors.ts";
+import { notPrimary, notReplicated, translate } from "./errors.ts";
 
 /** The channel on which writes are announced. */
 export const channel = "engenho";
@@ -93,6 +93,10 @@ export class Connection {
     client.connection.stream.on("timeout", () =>
       destroy(client, new Error("PostgreSQL did not answer within the address's timeout")),
     );
+    // If its wait for a synchronous standby is cancelled, a commit succeeds with only a warning.
+    client.on("notice", ({ file, code }) => {
+      if (file === "syncrep.c" && code !== "00000") destroy(client, notReplicated());
+    });
     if (this.#onNotification !== undefined && !isPooled) {
       client.on("notification", ({ payload = "" }) => this.#onNotification?.(payload));
       await this.#send(client, `LISTEN ${channel}`, [], { signal });
@@ -115,6 +119,7 @@ export class Connection {
       const result = await client.query<Row>(text, values);
       // A script has a result for each of its statements.
       const rows = Array.isArray(result) ? [] : result.rows;
+      if (BackendError.is(socket.errored)) throw socket.errored;
       if (rows[0]?.["standby"] === true) throw notPrimary();
       return rows;
     } catch (error) {

@@ -14,7 +14,7 @@ const refusals: Readonly<Record<string, readonly [code: ErrorCode, advice: strin
   "42": ["unavailable", "restore the tables and the procedure that postgresSchemaSql() defines"],
   "42501": [
     "permission_denied",
-    "have an administrator run the SQL that postgresSchemaSql() of @engenho/backend-postgres returns",
+    "use a role with more rights, or have an administrator run the SQL that postgresSchemaSql() of @engenho/backend-postgres returns",
   ],
   "53100": ["no_space", "free space on the database server"],
   "53300": ["unavailable", "allow two connections for each open store"],
@@ -47,4 +47,10 @@ export function notPrimary(): BackendError {
   const reason =
     "the server is a standby or read-only: add the primary to the hosts of the address";
   return new BackendError("unavailable", reason, { outcome: "none" });
+}
+
+export function notReplicated(): BackendError {
+  const reason =
+    "the primary has committed, but no synchronous standby has confirmed it: check the standbys";
+  return new BackendError("unavailable", reason, { outcome: "unknown" });
 }

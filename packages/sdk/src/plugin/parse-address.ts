@@ -56,7 +56,10 @@ function unknownParameter(
   name: string | undefined,
   known: readonly string[],
 ): Error {
-  const problem = name === undefined ? "unknown parameter" : `unknown parameter "${name}"`;
+  const problem =
+    name === undefined
+      ? "unknown parameter (in a password, write ? as %3F)"
+      : `unknown parameter "${name}"`;
   const accepted = known.length === 0 ? "no parameters" : known.join(", ");
   return invalidAddress(`${problem}: ${scheme}: accepts ${accepted}`);
 }

@@ -2,6 +2,7 @@
 
 import {
   createBackend,
+  type LogRecord,
   nextTurn,
   type PolledLog,
   type Revision,
@@ -95,6 +96,21 @@ test("a write whose reply outlives its history has an unknown outcome", async ()
   reply.open();
   expect(await soon(failed)).toMatchObject({ code: "unavailable", outcome: "unknown" });
   expect(await names(store)).toEqual(["base", "other"]);
+});
+
+test("a write is not confirmed by a later history that skips its position", async () => {
+  let page: readonly LogRecord[] = [];
+  await using store = await open({ readAfter: async () => page });
+  putOutside("unseen");
+  log.beforeReply = async (call) => {
+    if (call !== "write") return;
+    log.records.length = 2;
+    putOutside("other");
+    page = log.records.slice(2).map((record) => ({ ...record, position: 9n }));
+  };
+  expect(await soon(failure(store.apply("native", body("skipped"))))).toMatchObject({
+    outcome: "unknown",
+  });
 });
 
 test("whatever overlaps, a handle ends up with the system's state and reports only real rollbacks", async () => {

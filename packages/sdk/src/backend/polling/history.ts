@@ -14,6 +14,8 @@ export class History {
   readonly #onRollback: () => void;
   #ids = new Map<Position, string>();
   #olderIds = new Map<Position, string>();
+  /** The positions of commits that the stream has yet to deliver. */
+  readonly #ahead = new Set<Position>();
 
   constructor(onRollback: () => void) {
     this.#onRollback = onRollback;
@@ -28,13 +30,31 @@ export class History {
     if (this.highest === undefined || position > this.highest) this.highest = position;
     if (commitId === undefined) return;
     const known = this.#ids.get(position) ?? this.#olderIds.get(position) ?? commitId;
-    if (known !== commitId)
-      this.#lose(`the log was rolled back past position ${position} and has been written since`);
+    if (known !== commitId) this.#lose(rewrittenAt(position));
     if (this.#ids.size >= keptIds) {
       this.#olderIds = this.#ids;
       this.#ids = new Map();
     }
     this.#ids.set(position, commitId);
+  }
+
+  /** Like `saw`, for a write or the head. The log must have a record at exactly this position. */
+  expect(position: Position, commitId: string | undefined): void {
+    this.saw(position, commitId);
+    if (commitId !== undefined) this.#ahead.add(position);
+  }
+
+  /**
+   * These are the log's next records after a position. If a system never reuses positions, a lost
+   * commit shows only as one that is skipped.
+   */
+  continued(after: Position, positions: readonly Position[]): void {
+    const last = positions.at(-1) ?? after;
+    for (const position of this.#ahead) {
+      if (position > last) continue;
+      this.#ahead.delete(position);
+      if (position > after && !positions.includes(position)) this.#lose(rewrittenAt(position));
+    }
   }
 
   /**
@@ -52,4 +72,8 @@ export class History {
     this.rollback = reason;
     this.#onRollback();
   }
+}
+
+function rewrittenAt(position: Position): string {
+  return `the log was rolled back past position ${position} and has been written since`;
 }

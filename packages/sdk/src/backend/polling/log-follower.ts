@@ -72,7 +72,7 @@ export class LogFollower {
     if (typeof written?.position !== "bigint") return written;
     const { position, previous, previousCommitId } = written;
     history.endedAt(change === undefined ? position : position - 1n, floor);
-    history.saw(position, written.commitId);
+    history.expect(position, written.commitId);
     if (previousCommitId !== undefined) history.saw(previous ?? position - 1n, previousCommitId);
     if (history.rollback !== undefined) return duringRollback(written);
     if (change !== undefined && previous !== undefined && previous < position)
@@ -99,6 +99,10 @@ export class LogFollower {
     this.#isNotified = false;
     this.#known = undefined;
     const page = await new LogReader(this.#log, history, signal).pageAfter(last, known);
+    history.continued(
+      last,
+      page.events.flatMap((event) => (event.type === "changes" ? event.position : [])),
+    );
     const reason = history.rollback;
     if (reason === undefined) return { events: events.concat(page.events), more: page.more };
     return { events: [{ type: "gap", reason, isOtherHistory: true }], more: false };

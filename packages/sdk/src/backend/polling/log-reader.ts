@@ -27,7 +27,7 @@ export class LogReader {
     const head = typeof reply === "object" ? reply : undefined;
     const position = checkPosition(head?.position ?? reply, "latest");
     this.#history.endedAt(position, floor);
-    this.#history.saw(position, head?.commitId);
+    this.#history.expect(position, head?.commitId);
     return position;
   }
 
