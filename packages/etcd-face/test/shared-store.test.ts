@@ -14,6 +14,7 @@ import {
   configMap,
   configMapKey,
   connectTo,
+  memory,
   overriding,
   serve,
   temporaryDirectory,
@@ -121,6 +122,23 @@ describe.skipIf(server === undefined)("on a shared store", () => {
     relay.restore();
     await advanceUntil(clock, () => lines.some((line) => line.includes("answers again")));
     expect(await held).toBe("1");
+  });
+
+  test("a face keeps its clients while only its heartbeat hangs, and reports its failure", async () => {
+    // In memory, so that reads take no time on the manual clock.
+    const store = await memory();
+    const stall = Promise.withResolvers<never>();
+    let writes = 0;
+    const stalling = overriding(store, {
+      capabilities: { ...store.capabilities, sharing: "shared" },
+      apply: (format, body, options) =>
+        ++writes === 2 ? stall.promise : store.apply(format, body, options),
+    });
+    const clock = new ManualClock();
+    const { lines } = await serve(stalling, {}, { clock });
+    await clock.move(9_000);
+    stall.reject(new BackendError("no_space", "the disk is full"));
+    await expect.poll(() => lines).toEqual([expect.stringContaining("the disk is full")]);
   });
 
   test("a replaced face does not undo a doubtful write that its successor has served", async () => {

@@ -32,13 +32,17 @@ interface Stepped extends Served {
   readonly clock: ManualClock;
   /** How often the face has begun to read the state record. */
   reads(): number;
+  /** How many of its writes have finished. */
+  writes(): number;
   hasLogged(text: string): boolean;
 }
 
 async function stepped(store: StoreBackend, options: EtcdFaceOptions = {}): Promise<Stepped> {
   const clock = new ManualClock();
   let reads = 0;
+  let writes = 0;
   const counting = overriding(store, {
+    apply: (format, body, more) => store.apply(format, body, more).finally(() => writes++),
     get(ref, format, more) {
       if (ref.name === "state") reads++;
       return store.get(ref, format, more);
@@ -46,7 +50,7 @@ async function stepped(store: StoreBackend, options: EtcdFaceOptions = {}): Prom
   });
   const served = await serve(counting, options, { clock });
   const hasLogged = (text: string): boolean => served.lines.some((line) => line.includes(text));
-  return { ...served, clock, reads: () => reads, hasLogged };
+  return { ...served, clock, reads: () => reads, writes: () => writes, hasLogged };
 }
 
 async function standBy(store: StoreBackend, options: EtcdFaceOptions = {}): Promise<Stepped> {
@@ -58,6 +62,14 @@ async function standBy(store: StoreBackend, options: EtcdFaceOptions = {}): Prom
 function afterReads(face: Stepped, count: number): Promise<void> {
   const wanted = face.reads() + count;
   return advanceUntil(face.clock, () => face.reads() >= wanted);
+}
+
+/** Lets the standby see a heartbeat of the active face, which it already knows of. */
+async function untilForwarding(standby: Stepped, active: Stepped): Promise<void> {
+  const before = active.writes();
+  await active.clock.move(1_000);
+  await expect.poll(() => active.writes()).toBeGreaterThan(before);
+  await advanceUntil(standby.clock, () => standby.hasLogged(`connections to ${active.face.url}`));
 }
 
 /** Stores a record as another face would. */
@@ -90,7 +102,9 @@ describe.skipIf(server === undefined)("a standby", () => {
     const open = newStore(cluster);
     const active = await stepped(await open(), { standby: true });
     expect(await active.face.whenActive).toBe(true);
-    const { face, clock } = await standBy(await open());
+    const standby = await standBy(await open());
+    await untilForwarding(standby, active);
+    const { face, clock } = standby;
     const revision = await connectTo(face.url).put("a", "1");
     expect(await active.client.text("a")).toBe("1");
     expect(await (await fetch(`${face.url}/metrics`)).text()).toContain(
@@ -109,17 +123,13 @@ describe.skipIf(server === undefined)("a standby", () => {
     const open = newStore(cluster);
     const store = await open();
     const loaded = Promise.withResolvers<readonly string[]>();
-    let writes = 0;
-    const slow = overriding(store, {
-      kinds: () => loaded.promise,
-      apply: (format, body, options) => store.apply(format, body, options).finally(() => writes++),
-    });
+    const slow = overriding(store, { kinds: () => loaded.promise });
     const active = await stepped(slow, { standby: true });
-    await expect.poll(() => writes).toBe(1);
+    await expect.poll(() => active.writes()).toBe(1);
     const standby = await standBy(await open());
     for (let round = 0; round < 4; round++) {
-      const before = writes;
-      await advanceUntil(active.clock, () => writes > before);
+      const before = active.writes();
+      await advanceUntil(active.clock, () => active.writes() > before);
       await afterReads(standby, 4);
     }
     await standby.face.close();
@@ -138,9 +148,22 @@ describe.skipIf(server === undefined)("a standby", () => {
     const winner = await Promise.race(both.map((one) => one.face.whenActive.then(() => one)));
     for (const loser of both.filter((one) => one !== winner)) {
       await advanceUntil(loser.clock, () => loser.hasLogged(winner.face.url));
+      await untilForwarding(loser, winner);
       expect(await connectTo(loser.face.url).text("a")).toBe("1");
     }
     await expect(dead.client.get("a")).rejects.toBeInstanceOf(Error);
+  });
+
+  test("on a copy of a store does not forward to the original's face", async () => {
+    const [store, copy] = [await newStore(cluster)(), await newStore(cluster)()];
+    const original = await stepped(store);
+    await copy.restore(await store.snapshot());
+    const standby = await standBy(copy);
+    const written = connectTo(standby.face.url).put("a", "1");
+    expect((await fetch(`${standby.face.url}/readyz`)).status).toBe(503);
+    await afterReads(standby, 8);
+    await written;
+    expect(await original.client.get("a")).toBeUndefined();
   });
 
   test("counts again after a failed read", async () => {
@@ -189,7 +212,9 @@ describe.skipIf(server === undefined)("a standby", () => {
     const [port = 0] = await freePorts(1);
     const store = await newStore(cluster)();
     await writeRecord(store, { url: `http://127.0.0.1:${port}`, beat: 1 });
-    await standBy(store, { port, advertiseUrl: `http://localhost:${port}` });
+    const standby = await standBy(store, { port, advertiseUrl: `http://localhost:${port}` });
+    await writeRecord(store, { url: `http://127.0.0.1:${port}`, beat: 2 });
+    await advanceUntil(standby.clock, () => standby.hasLogged("forwarding"));
     expect((await fetch(`http://127.0.0.1:${port}/readyz`)).status).toBe(503);
   });
 
@@ -197,8 +222,11 @@ describe.skipIf(server === undefined)("a standby", () => {
     const identity = await newIdentity();
     const tls = { ...identity, clientCa: identity.ca };
     const open = newStore(cluster);
-    await stepped(await open());
+    const plain = await stepped(await open());
     const standby = await standBy(await open(), { tls });
+    await plain.clock.move(1_000);
+    await expect.poll(() => plain.writes()).toBe(2);
+    await advanceUntil(standby.clock, () => standby.hasLogged("another scheme"));
     const { url } = standby.face;
     await expect(connectTo(url.replace("https:", "http:")).get("a")).rejects.toBeInstanceOf(Error);
     // As curl does, this offers both versions of HTTP.
@@ -210,6 +238,7 @@ describe.skipIf(server === undefined)("a standby", () => {
 
     const secure = await stepped(await open(), { tls });
     await advanceUntil(standby.clock, () => standby.hasLogged(secure.face.url));
+    await untilForwarding(standby, secure);
     expect(await connectTo(url, identity).put("a", "1")).toBeGreaterThan(0);
   });
 });

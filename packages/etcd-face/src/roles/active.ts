@@ -1,5 +1,6 @@
 /** Serves a store that this face has taken over. */
 
+import { BackendError } from "@engenho/sdk";
 import { Service } from "../protocol/service.ts";
 import { GrpcCalls } from "../server/grpc-calls.ts";
 import { repeat } from "../server/repeat.ts";
@@ -32,7 +33,9 @@ export async function becomeActive(face: FaceContext, start: number): Promise<vo
   if (state.isShared) {
     onClose(() => release(face));
     // Before the load, so that a long one does not look like a crash.
-    every(heartbeatMs, () => state.beat());
+    every(heartbeatMs, () => beat(face));
+    // A heartbeat also confirms, but not while its write hangs.
+    every(upkeepMs, () => state.refresh());
   }
 
   const engine = await openEngine(store, state, start, face);
@@ -52,6 +55,17 @@ export async function becomeActive(face: FaceContext, start: number): Promise<vo
   const calls = new GrpcCalls(service, transitLimit, callObserver(monitor));
   listener.route(calls);
   if (state.isShared) every(upkeepMs, () => serveWhileConfirmed(face, calls));
+}
+
+async function beat({ state, warn }: FaceContext): Promise<void> {
+  try {
+    await state.beat();
+  } catch (error) {
+    // The monitor only reads, so it does not notice a store that refuses writes.
+    if (BackendError.is(error) && error.code !== "locked" && error.code !== "conflict")
+      warn(`cannot write a heartbeat, so a standby may take over: ${error.reason}`);
+    throw error;
+  }
 }
 
 /** A watch never asks the store, so it would stay open and silent after another face took over. */

@@ -30,6 +30,7 @@ export class Standby {
         if (closing.aborted) break;
         if (seen === undefined || !this.#isTaken(seen)) {
           const start = await state.claim(seen);
+          this.#forwarder = undefined;
           listener.route(undefined);
           return start;
         }
@@ -49,33 +50,40 @@ export class Standby {
   }
 
   /** Counts a read. The owner is this face itself if the reply to its claim was lost. */
-  #isTaken({ owner, revision, hasHeartbeat }: State): boolean {
+  #isTaken({ owner, revision, beat }: State): boolean {
     this.#quietReads = revision === this.#last?.revision ? this.#quietReads + 1 : 0;
     if (owner === undefined || owner === this.#face.state.id) return false;
-    return !hasHeartbeat || this.#quietReads < maxQuietReads;
+    return beat === undefined || this.#quietReads < maxQuietReads;
   }
 
   #follow(seen: State): void {
     const { listener, monitor, warn } = this.#face;
     const last = this.#last;
     this.#last = seen;
-    const { url } = seen;
+    const { url, beat = 0 } = seen;
     if (seen.owner !== last?.owner) {
-      const canForward = url !== undefined && this.#problemOf(url) === undefined;
-      this.#forwarder = canForward ? new Forwarder(url) : undefined;
-      listener.route(this.#forwarder);
+      this.#forwarder = undefined;
+      listener.route(undefined);
       monitor.log(`standing by for ${url === undefined ? "another face" : `the face at ${url}`}`);
-    } else if (url !== undefined && seen.revision !== last?.revision) void this.#checkRoute(url);
-    if (!seen.hasHeartbeat) {
+    } else if (url !== undefined && beat > (last?.beat ?? 0)) void this.#forwardTo(url);
+    if (seen.beat === undefined) {
       warn(
         "an older release has served this store, and does not show whether it still runs: stop it, and start one face once without standby",
       );
     }
   }
 
-  /** Runs only after a heartbeat, because a face that has died is expected to be out of reach. */
-  async #checkRoute(url: string): Promise<void> {
-    const { listener, warn } = this.#face;
+  /**
+   * Runs only after a heartbeat. Without one, the record may have come with a copy or a backup, and
+   * name a face that serves another cluster.
+   */
+  async #forwardTo(url: string): Promise<void> {
+    const { listener, monitor, warn } = this.#face;
+    if (this.#forwarder === undefined && this.#problemOf(url) === undefined) {
+      this.#forwarder = new Forwarder(url);
+      listener.route(this.#forwarder);
+      monitor.log(`forwarding connections to ${url}`);
+    }
     const forwarder = this.#forwarder;
     if (forwarder?.isReachable === true) return;
     const isReached = await forwarder?.probe();

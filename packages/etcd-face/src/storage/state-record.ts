@@ -30,8 +30,8 @@ export interface State {
   readonly owner: string | undefined;
   /** Where standbys reach the owner. */
   readonly url: string | undefined;
-  /** False if the owner is an older release, which writes no heartbeats. */
-  readonly hasHeartbeat: boolean;
+  /** Counts the owner's writes. An older release writes no heartbeats, and has no counter. */
+  readonly beat: number | undefined;
 }
 
 interface StateOptions extends Tuning {
@@ -208,7 +208,7 @@ function stateOf(found: Resource | undefined): State {
     ceiling: typeof ceiling === "number" && Number.isSafeInteger(ceiling) ? ceiling : 0,
     owner: typeof owner === "string" ? owner : undefined,
     url: typeof url === "string" && URL.canParse(url) ? url : undefined,
-    hasHeartbeat: beat !== undefined,
+    beat: typeof beat === "number" ? beat : undefined,
   };
 }
 
