@@ -68,7 +68,7 @@ const parameterTypes = {
 };
 
 /** A file that the user has named and that must exist, or one of libpq's optional defaults. */
-export interface SettingFile {
+interface SettingFile {
   readonly path: string;
   readonly isNamed: boolean;
 }
