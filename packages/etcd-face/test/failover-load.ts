@@ -56,6 +56,15 @@ export class Load {
     return view === undefined || view.events.size === 0 ? 0 : view.reached;
   }
 
+  /**
+   * Starts a read on every connection. The clients of a frozen face are stuck in calls from before
+   * the failover, for which an old answer would be legal.
+   */
+  readEverywhere(): void {
+    for (const client of this.#clients)
+      this.#inOrder(client.call(rangeMethod, allKeys)).catch(() => {});
+  }
+
   /** Resolves to what was wrong with revisions and watches. */
   async stop(): Promise<readonly string[]> {
     this.#isRunning = false;

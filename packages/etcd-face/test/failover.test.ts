@@ -90,6 +90,8 @@ async function runFaults(store: string): Promise<readonly string[]> {
     await sleep(random.below(500));
     inject?.(active);
     await activeOf(others, load);
+    load.readEverywhere();
+    await sleep(50);
     active.signal("SIGCONT");
     active.relay.restore();
   }
