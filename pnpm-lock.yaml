@@ -398,7 +398,7 @@ importers:
   packages/backend-fs:
     dependencies:
       '@engenho/sdk':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../sdk
       fs-native-extensions:
         specifier: 'catalog:'
@@ -411,7 +411,7 @@ importers:
   packages/backend-kube:
     dependencies:
       '@engenho/sdk':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../sdk
     devDependencies:
       '@engenho/conformance':
@@ -424,7 +424,7 @@ importers:
   packages/backend-nomad:
     dependencies:
       '@engenho/sdk':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../sdk
     devDependencies:
       '@engenho/conformance':
@@ -437,7 +437,7 @@ importers:
   packages/backend-postgres:
     dependencies:
       '@engenho/sdk':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../sdk
       pg:
         specifier: 'catalog:'
@@ -456,7 +456,7 @@ importers:
   packages/backend-raft:
     dependencies:
       '@engenho/sdk':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../sdk
       '@grpc/grpc-js':
         specifier: 'catalog:'
@@ -478,7 +478,7 @@ importers:
   packages/backend-systemd:
     dependencies:
       '@engenho/sdk':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../sdk
       dbus-native:
         specifier: 'catalog:'
@@ -500,34 +500,34 @@ importers:
   packages/cli:
     dependencies:
       '@engenho/backend-fs':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../backend-fs
       '@engenho/backend-kube':
-        specifier: workspace:^
+        specifier: workspace:>=0.0.0
         version: link:../backend-kube
       '@engenho/backend-nomad':
-        specifier: workspace:^
+        specifier: workspace:>=0.0.0
         version: link:../backend-nomad
       '@engenho/backend-postgres':
-        specifier: workspace:^
+        specifier: workspace:>=0.0.0
         version: link:../backend-postgres
       '@engenho/backend-systemd':
-        specifier: workspace:^
+        specifier: workspace:>=0.0.0
         version: link:../backend-systemd
       '@engenho/conformance':
-        specifier: workspace:^
+        specifier: workspace:>=0.0.0
         version: link:../conformance
       '@engenho/etcd-face':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../etcd-face
       '@engenho/faces':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../faces
       '@engenho/kube-face':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../kube-face
       '@engenho/sdk':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../sdk
       tsx:
         specifier: 'catalog:'
@@ -546,25 +546,25 @@ importers:
   packages/conformance:
     dependencies:
       '@engenho/backend-fs':
-        specifier: workspace:^
+        specifier: workspace:>=0.0.0
         version: link:../backend-fs
       '@engenho/backend-kube':
-        specifier: workspace:^
+        specifier: workspace:>=0.0.0
         version: link:../backend-kube
       '@engenho/backend-nomad':
-        specifier: workspace:^
+        specifier: workspace:>=0.0.0
         version: link:../backend-nomad
       '@engenho/backend-postgres':
-        specifier: workspace:^
+        specifier: workspace:>=0.0.0
         version: link:../backend-postgres
       '@engenho/backend-raft':
-        specifier: workspace:^
+        specifier: workspace:>=0.0.0
         version: link:../backend-raft
       '@engenho/backend-systemd':
-        specifier: workspace:^
+        specifier: workspace:>=0.0.0
         version: link:../backend-systemd
       '@engenho/sdk':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../sdk
       fast-check:
         specifier: 'catalog:'
@@ -595,7 +595,7 @@ importers:
   packages/etcd-face:
     dependencies:
       '@engenho/sdk':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../sdk
     devDependencies:
       '@engenho/backend-fs':
@@ -620,7 +620,7 @@ importers:
   packages/faces:
     dependencies:
       '@engenho/sdk':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../sdk
     devDependencies:
       '@engenho/backend-fs':
@@ -645,7 +645,7 @@ importers:
         specifier: 'catalog:'
         version: 0.6.2(@bufbuild/protobuf@2.17.0)
       '@engenho/sdk':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../sdk
       re2js:
         specifier: 'catalog:'

@@ -7,7 +7,6 @@ import { join, relative } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { type Publication, rehearseRelease } from "../../tools/release/rehearse-release.ts";
 import { releaseBlockers } from "../../tools/release/release-blockers.ts";
-import { runOrThrow } from "../../tools/workspace/run-or-throw.ts";
 import { packPackages } from "../../tools/workspace/pack-packages.ts";
 import { type Manifest, readManifest } from "../../tools/workspace/published-packages.ts";
 
@@ -34,14 +33,14 @@ beforeAll(async () => {
   place = await mkdtemp(join(tmpdir(), "engenho-release-"));
   copy = join(place, "copy");
   publications = await rehearseRelease(repository, copy);
-  packed = await packCopy("first");
+  packed = await packCopy();
 });
 
 afterAll(() => rm(place, { recursive: true, force: true }));
 
 /** Packs the copy as it is now. */
-async function packCopy(name: string): Promise<ReadonlyMap<string, Packed>> {
-  const target = await mkdtemp(join(place, name));
+async function packCopy(): Promise<ReadonlyMap<string, Packed>> {
+  const target = await mkdtemp(join(place, "packed"));
   const packages = await packPackages(copy, target);
   return new Map(
     packages.map(({ name: key, contents }) => [
@@ -61,20 +60,21 @@ test("every package that is not private would be published, under its name, with
 describe.each(directories)("%s", (path) => {
   const { name, version: present } = readManifest(join(repository, path));
   const own = changesets.filter(({ bumps }) => bumps.has(name));
-  const asked = bumpKinds.find((bump) => own.some(({ bumps }) => bumps.get(name) === bump));
+  const asked = bumpKinds.find((bump) =>
+    changesets.some(({ bumps }) => [...bumps.values()].includes(bump)),
+  );
 
-  test("gets the version that its changesets ask for, or one for what its neighbours did", () => {
+  test("gets the one version that the largest change of any package asks for", () => {
     const { from, version } = publicationOf(name);
     expect(from).toBe(present);
-    const expected =
-      asked === undefined ? [present, raise(present, "patch")] : [raise(present, asked)];
-    expect(expected).toContain(version);
+    expect(version).toBe(asked === undefined ? present : raise(present, asked));
+    expect(version).toBe(publicationOf("@engenho/sdk").version);
   });
 
   test("has a changelog of that version, with the words of each changeset", async () => {
     const { manifest, contents } = packedOf(name);
     const changelog = await readFile(join(contents, "CHANGELOG.md"), "utf8").catch(() => "");
-    const owed = own.length === 0 ? [] : [`# ${name}\n\n## ${manifest.version}\n`];
+    const owed = [`# ${name}\n\n## ${manifest.version}\n`];
     for (const text of [...owed, ...own.map((changeset) => changeset.text)]) {
       expect(words(changelog)).toContain(words(text));
     }
@@ -85,7 +85,7 @@ describe.each(directories)("%s", (path) => {
     expect(JSON.stringify(manifest)).not.toMatch(/"(workspace|catalog):/);
     expect(manifest.version).toBe(publicationOf(name).version);
     for (const [dependency, range] of neighbours(manifest)) {
-      expect(range, dependency).toBe(`^${packedOf(dependency).manifest.version}`);
+      expect(range, dependency).toBe(manifest.version);
     }
   });
 
@@ -96,12 +96,7 @@ describe.each(directories)("%s", (path) => {
       .map((entry) => relative(contents, join(entry.parentPath, entry.name)));
     const published = publicationOf(name).files;
     expect(published.toSorted()).toEqual(files.toSorted());
-    const owed = [
-      "LICENSE",
-      "README.md",
-      "package.json",
-      ...(own.length > 0 ? ["CHANGELOG.md"] : []),
-    ];
+    const owed = ["LICENSE", "README.md", "package.json", "CHANGELOG.md"];
     expect(published).toEqual(expect.arrayContaining(owed));
   });
 });
@@ -115,36 +110,20 @@ test("the checkout is as it was, and the copy has no changeset left", async () =
 });
 
 test("pending changesets and uncommitted changes block a release", async () => {
-  const reasons = await releaseBlockers(copy);
-  expect(reasons.join("\n")).toMatch(/not everything is committed/);
   await writeFile(join(copy, ".changeset/more.md"), '---\n"@engenho/sdk": patch\n---\n\nMore.\n');
   expect((await releaseBlockers(copy)).join("\n")).toMatch(
     /^1 changesets are not in a version yet/,
   );
+  expect((await releaseBlockers(copy)).join("\n")).toMatch(/not everything is committed/);
   await rm(join(copy, ".changeset/more.md"));
 });
 
-test("a breaking change also bumps dependent packages and their ranges", async () => {
-  await runOrThrow("git", ["add", "--all"], copy);
-  const identity = ["-c", "user.name=test", "-c", "user.email=test@example.invalid"];
-  await runOrThrow("git", [...identity, "commit", "--quiet", "--message=Release"], copy);
-  const change = '---\n"@engenho/sdk": major\n---\n\nAnother contract.\n';
-  await writeFile(join(copy, ".changeset/breaking.md"), change);
-  await runOrThrow("changeset", ["version"], copy);
-
-  const first = packed;
-  const second = await packCopy("second");
-  const sdk = packedOf("@engenho/sdk", second).manifest.version;
-  expect(sdk).toBe(raise(packedOf("@engenho/sdk", first).manifest.version, "major"));
-  const dependents = [...second.values()].filter(({ manifest }) =>
-    neighbours(manifest).some(([dependency]) => dependency === "@engenho/sdk"),
-  );
-  expect(dependents.length).toBe(second.size - 1);
-  for (const { manifest } of dependents) {
-    const before = packedOf(manifest.name, first).manifest.version;
-    expect(manifest.version, manifest.name).toBe(raise(before, "patch"));
-    expect(manifest.dependencies?.["@engenho/sdk"]).toBe(`^${sdk}`);
-  }
+test("a README that says that the package is not on npm blocks a release", async () => {
+  const readme = join(copy, "packages/sdk/README.md");
+  await writeFile(readme, "The package is not on\nnpm yet.\n");
+  expect((await releaseBlockers(copy)).join("\n")).toContain("README of @engenho/sdk");
+  await writeFile(readme, "Install it with npm.\n");
+  expect((await releaseBlockers(copy)).join("\n")).not.toContain("README of @engenho/sdk");
 });
 
 function publicationOf(name: string): Publication {
@@ -153,8 +132,8 @@ function publicationOf(name: string): Publication {
   return found;
 }
 
-function packedOf(name: string, from: typeof packed = packed): Packed {
-  const found = from.get(name);
+function packedOf(name: string): Packed {
+  const found = packed.get(name);
   if (found === undefined) throw new Error(`${name} was not packed`);
   return found;
 }

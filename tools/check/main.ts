@@ -7,6 +7,7 @@ import { directionProblems } from "./direction/direction-problems.ts";
 import { manifestProblems } from "./direction/manifest-problems.ts";
 import { lockfileProblems } from "./lockfile-problems.ts";
 import { machinePathProblems } from "./machine-path-problems.ts";
+import { packageManifestProblems } from "./package-manifest-problems.ts";
 import { rootManifestProblems } from "./root-manifest-problems.ts";
 import { sourceFiles } from "./source-files.ts";
 
@@ -23,6 +24,7 @@ for (const path of sourceFiles(root)) {
     problems.push(...manifestProblems(path, JSON.parse(text)));
   }
 }
+problems.push(...packageManifestProblems(root));
 problems.push(...rootManifestProblems(root));
 problems.push(...lockfileProblems(readFileSync("pnpm-lock.yaml", "utf8")));
 

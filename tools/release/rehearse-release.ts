@@ -36,14 +36,13 @@ interface DryRun {
 const NO_REGISTRY = "http://127.0.0.1:9/";
 
 /**
- * Raises the versions as the changesets say, writes the changelogs and lets pnpm say what it would
- * publish. The checkout must be built; it is left as it is.
+ * Raises the versions as the changesets say, and writes the changelogs. The checkout must be built;
+ * it is left as it is.
  *
  * @param copy An empty directory, where the result can be looked at.
  */
-export async function rehearseRelease(repository: string, copy: string): Promise<Publication[]> {
+export async function versionedCopy(repository: string, copy: string): Promise<void> {
   await copyRepository(repository, copy);
-  const before = new Map(publishedPackages(copy).map(({ manifest }) => [manifest.name, manifest]));
   for (const { directory } of publishedPackages(repository)) {
     const built = join("packages", basename(directory), "dist");
     cpSync(join(repository, built), join(copy, built), { recursive: true });
@@ -56,6 +55,14 @@ export async function rehearseRelease(repository: string, copy: string): Promise
   await runOrThrow("git", [...identity, "commit", "--quiet", "--message=Rehearse a release"], copy);
 
   if (pendingChangesets(copy).length > 0) await runOrThrow("changeset", ["version"], copy);
+}
+
+/** Makes a {@link versionedCopy}, and lets pnpm say what it would publish. */
+export async function rehearseRelease(repository: string, copy: string): Promise<Publication[]> {
+  const before = new Map(
+    publishedPackages(repository).map(({ manifest }) => [manifest.name, manifest]),
+  );
+  await versionedCopy(repository, copy);
   const environment = { ...process.env, NPM_CONFIG_REGISTRY: NO_REGISTRY };
   const flags = ["--recursive", "--dry-run", "--no-git-checks", "--json"];
   const output = await runOrThrow("pnpm", ["publish", ...flags], copy, environment);

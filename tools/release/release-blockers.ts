@@ -1,5 +1,7 @@
 /** Finds the reasons why a checkout cannot be published yet. */
 
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { runOrThrow } from "../workspace/run-or-throw.ts";
 import { publishedPackages } from "../workspace/published-packages.ts";
 import { pendingChangesets } from "./pending-changesets.ts";
@@ -16,7 +18,10 @@ export async function releaseBlockers(repository: string): Promise<string[]> {
   }
   const changes = await runOrThrow("git", ["status", "--porcelain"], repository);
   if (changes !== "") reasons.push("not everything is committed: what is published must be in git");
-  for (const { manifest } of publishedPackages(repository)) {
+  for (const { directory, manifest } of publishedPackages(repository)) {
+    if (/not\s+on\s+npm/.test(readFileSync(join(directory, "README.md"), "utf8"))) {
+      reasons.push(`the README of ${manifest.name} says that it is not on npm: remove that`);
+    }
     if (manifest.repository === undefined) {
       reasons.push(`${manifest.name} names no repository: the links of its README need it`);
     }

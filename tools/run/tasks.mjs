@@ -246,6 +246,16 @@ export const tasks = {
   testbed: (passedArguments) => [
     [{ name: "testbed", command: ["node", TESTBED, ...passedArguments], live: true }],
   ],
+  // The `test` script of each package. A package may have several projects, named after it.
+  "test-project": ([project, ...passedArguments]) => [
+    [
+      {
+        name: "tests",
+        command: [...vitest(), "--project", `${project}*`, ...passedArguments],
+        live: true,
+      },
+    ],
+  ],
   test: (passedArguments) => [checks(), [build], ...tests(passedArguments)],
 };
 

@@ -43,7 +43,12 @@ export interface Command {
   readonly usage: string;
   readonly help: string;
   readonly options: Readonly<Record<string, Option>>;
-  /** Whether `run` receives all arguments unparsed, to pass to another program. */
+  /** Typical arguments, for the help text. */
+  readonly examples?: readonly string[];
+  /**
+   * Whether `run` receives all arguments unparsed, to pass to another program. `options` then only
+   * serves shell completion.
+   */
   readonly passesArguments?: true;
   readonly run: (values: readonly string[], options: Options, terminal: Terminal) => Promise<void>;
 }

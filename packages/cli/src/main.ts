@@ -26,6 +26,7 @@ import { addressHelp, backendOption, pluginsOf } from "./stores/plugins.ts";
 import { withoutSecrets } from "./terminal/secrets.ts";
 import { alignedRows } from "./terminal/table-text.ts";
 import { visible } from "./terminal/visible.ts";
+import { commandVersion } from "./versions.ts";
 
 const working = [
   serve,
@@ -43,6 +44,8 @@ const working = [
 ];
 const commands: readonly Command[] = [...working, completionOf(working)];
 
+const helpOption = { type: "boolean", short: "h", help: "show this help" } as const;
+
 const exitCodes = {
   0: "success",
   1: "the command failed",
@@ -59,8 +62,13 @@ export async function main(args: readonly string[], output: Terminal): Promise<E
   const command = commands.find((one) => one.name === name);
   try {
     if (name === "--help" || name === "-h" || name === "help") {
-      const { values } = parse(rest, { backend: backendOption });
+      const { values, positionals } = parse(rest, { backend: backendOption, help: helpOption });
+      if (positionals[0] !== undefined) return await main([positionals[0], "--help"], output);
       terminal.print(await overview(withBackends(terminal, values)));
+      return 0;
+    }
+    if (name === "--version" || name === "version") {
+      terminal.print(commandVersion());
       return 0;
     }
     if (command === undefined) throw new UsageError(`unknown command ${name}`);
@@ -68,8 +76,7 @@ export async function main(args: readonly string[], output: Terminal): Promise<E
       await command.run(rest, {}, terminal);
       return 0;
     }
-    const help = { type: "boolean", short: "h", help: "show this help" } as const;
-    const options = { ...command.options, backend: backendOption, help };
+    const options = { ...command.options, backend: backendOption, help: helpOption };
     const parsed = parse(rest, options);
     if (parsed.values["help"] === true) {
       terminal.print(helpOf({ ...command, options }));
@@ -141,15 +148,19 @@ async function overview(terminal: Terminal): Promise<string> {
     "\nAdd a scheme with --backend SCHEME=MODULE, or install the package engenho-backend-SCHEME.",
     "\nExit codes:\n",
     ...Object.entries(exitCodes).map(([code, meaning]) => `  ${code}   ${meaning}`),
-    "\nengenho COMMAND --help shows the options of a command.",
+    "\nengenho COMMAND --help shows the options of a command, and engenho --version the version.",
   ].join("\n");
 }
 
-function helpOf({ name, usage, help, options }: Command): string {
+function helpOf({ name, usage, help, options, examples = [] }: Command): string {
   const rows = Object.entries(options).map(([long, option]) => {
     const short = option.short === undefined ? "    " : `-${option.short}, `;
     const value = option.value === undefined ? "" : ` ${option.choices?.join("|") ?? option.value}`;
     return [`  ${short}--${long}${value}`, option.help];
   });
-  return [`engenho ${name} ${usage}: ${help}\n`, ...alignedRows(rows)].join("\n");
+  const lines = [`engenho ${name} ${usage}: ${help}\n`, ...alignedRows(rows)];
+  if (examples.length > 0) {
+    lines.push("\nExamples:\n", ...examples.map((example) => `  engenho ${name} ${example}`));
+  }
+  return lines.join("\n");
 }

@@ -10,6 +10,8 @@ test.each([
   ["d", "delete diff doctor"],
   ["get --s", "--selector --store"],
   ["get pods -o y", "yaml"],
+  ["get --b", "--backend"],
+  ["test --fi", "--filter"],
   ["watch dep", "deployments"],
   ["delete -f dep", ""],
 ])("bash completes %s", async (typed, offered) => {

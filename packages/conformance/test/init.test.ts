@@ -123,7 +123,7 @@ test("an installed kit is packed for the new package, with ranges that npm under
     "../../../package.json": { dependencies: { tsx: "^4.1.0" } },
     "sdk/package.json": {},
     "conformance/package.json": {
-      dependencies: { "@engenho/sdk": "workspace:^", tsx: "catalog:" },
+      dependencies: { "@engenho/sdk": "workspace:*", tsx: "catalog:" },
     },
     "conformance/node_modules/other/package.json": {},
     [`conformance/${longPath}`]: "content",
@@ -137,7 +137,7 @@ test("an installed kit is packed for the new package, with ranges that npm under
   execFileSync("tar", ["-xzf", "-"], { cwd: place, input: [...tarballs.values()][1] });
   expect(filesIn(join(place, "package"))).toEqual([longPath, "package.json"]);
   const manifest = JSON.parse(readFileSync(join(place, "package/package.json"), "utf8"));
-  expect(manifest.dependencies).toEqual({ "@engenho/sdk": `^${kitVersion()}`, tsx: "^4.1.0" });
+  expect(manifest.dependencies).toEqual({ "@engenho/sdk": kitVersion(), tsx: "^4.1.0" });
 });
 
 describe("names", () => {

@@ -4,6 +4,7 @@ import { BackendError } from "@engenho/sdk";
 import { UsageError, visible } from "@engenho/sdk/internal";
 import type { CommandResult, ExitStatus } from "./command.ts";
 import { layOut, type Paint } from "./layout-lines.ts";
+import { packageVersion } from "./package-version.ts";
 import { helpText, parseArguments } from "./parse-arguments.ts";
 
 /** Where the command writes its output. */
@@ -28,8 +29,8 @@ export async function main(args: readonly string[], output: Output): Promise<Exi
   let isJson = false;
   try {
     const parsed = parseArguments(args);
-    if (parsed === "help") {
-      output.print(helpText);
+    if (parsed === "help" || parsed === "version") {
+      output.print(parsed === "help" ? helpText : packageVersion());
       return 0;
     }
     isJson = parsed.isJson;

@@ -25,6 +25,7 @@ Options:
   --durability D   doctor, probe, bless: power-loss (default) or process
   --force          bless: replace an existing profile
   --json           print the result as one JSON object
+  --version        print the version
   --help           print this help
 
 Probing the filesystem locks the directory and leaves only the file _lock behind. Only doctor works
@@ -43,13 +44,14 @@ export interface Arguments {
 }
 
 /**
- * Returns the parsed command line, or `help`.
+ * Returns the parsed command line, `help` or `version`.
  *
  * @throws UsageError if the command line is invalid.
  */
-export function parseArguments(args: readonly string[]): Arguments | "help" {
+export function parseArguments(args: readonly string[]): Arguments | "help" | "version" {
   const { values, positionals } = read(args);
   if (values.help === true) return "help";
+  if (values.version === true) return "version";
   const [name, root, ...more] = positionals;
   if (name === undefined) throw new UsageError("no command given");
   const command = commands.find((candidate) => candidate.name === name);
@@ -90,6 +92,7 @@ const config = {
     durability: { type: "string" },
     force: { type: "boolean" },
     json: { type: "boolean" },
+    version: { type: "boolean" },
     help: { type: "boolean", short: "h" },
   },
 } as const;

@@ -1,6 +1,7 @@
 /** `engenho completion`: generates shell completion scripts from the commands and their options. */
 
 import { type Command, exactly, type Option, UsageError } from "../command.ts";
+import { backendOption } from "../stores/plugins.ts";
 
 const scripts = new Map([
   ["bash", bash],
@@ -42,7 +43,7 @@ function flagsOf([long, { short }]: readonly [string, Option]): readonly string[
 function bash(commands: readonly Command[]): readonly string[] {
   // Each case pattern matches "command,previous word,current word".
   const cases = commands.flatMap((command) => {
-    const options = Object.entries(command.options);
+    const options = Object.entries({ ...command.options, backend: backendOption });
     const values = options
       .filter(([, { type }]) => type === "string")
       .map((option) => [
@@ -82,7 +83,7 @@ function fish(commands: readonly Command[]): readonly string[] {
   const quoted = (text: string): string => `'${text.replaceAll(/['\\]/g, "\\$&")}'`;
   return commands.flatMap((command) => {
     const within = `complete -c engenho -n '__fish_seen_subcommand_from ${command.name}'`;
-    const options = Object.entries(command.options).map(
+    const options = Object.entries({ ...command.options, backend: backendOption }).map(
       ([long, { short, type, choices, help }]) => {
         const value = choices ? ` -x -a '${choices.join(" ")}'` : type === "string" ? " -r -F" : "";
         return `${within} -l ${long}${short ? ` -s ${short}` : ""}${value} -d ${quoted(help)}`;

@@ -26,6 +26,7 @@ import { isSuiteInstalled, suitePackage } from "../suite-package.ts";
 import { counted } from "../terminal/table-text.ts";
 import { unitLines } from "../units/unit-diagnostics.ts";
 import { visible } from "../terminal/visible.ts";
+import { otherSdkCopies, packageVersions } from "../versions.ts";
 
 type Check = readonly [result: "ok" | "note" | "problem", text: string];
 
@@ -42,7 +43,10 @@ export const doctor: Command = {
       terminal.print(visible(`${result.padEnd(9)}${text}`));
     };
     for (const check of installation(terminal)) show(check);
-    for (const status of await pluginsOf(terminal).schemes()) show(checkOfScheme(status));
+    const schemes = await pluginsOf(terminal).schemes();
+    for (const status of schemes) show(checkOfScheme(status));
+    for (const line of otherSdkCopies(schemes.map(({ origin }) => origin.module)))
+      show(["note", line]);
     for (const address of values.length === 0 && defaultAddress ? [defaultAddress] : values)
       for await (const check of examine(address, terminal)) show(check);
     if (problems > 0) throw new Findings(counted(problems, "problem"));
@@ -50,6 +54,8 @@ export const doctor: Command = {
 };
 
 function* installation({ environment }: Terminal): Generator<Check> {
+  yield ["ok", `Node ${process.versions.node} on ${process.platform} ${process.arch}`];
+  for (const line of packageVersions()) yield ["ok", line];
   const kubectl = (environment["PATH"] ?? "")
     .split(delimiter)
     .map((directory) => join(directory, process.platform === "win32" ? "kubectl.exe" : "kubectl"))
@@ -57,9 +63,8 @@ function* installation({ environment }: Terminal): Generator<Check> {
   yield kubectl
     ? ["ok", kubectl]
     : ["note", "kubectl is not on PATH; apply, get, watch and delete work without it"];
-  yield isSuiteInstalled()
-    ? ["ok", suitePackage]
-    : ["note", `engenho test needs the package ${suitePackage}, which is not installed`];
+  if (!isSuiteInstalled())
+    yield ["note", `engenho test needs the package ${suitePackage}, which is not installed`];
 }
 
 function checkOfScheme({ scheme, origin, plugin, error }: SchemeStatus): Check {

@@ -14,6 +14,7 @@ export const get: Command = {
   name: "get",
   usage: "KIND [NAME...]",
   help: "show resources: pods, deploy/web, pods,services, all",
+  examples: ["deployments -n shop --store ./data", "deploy/web -n shop -o yaml --store ./data"],
   options: {
     ...queryOptions,
     output: { type: "string", short: "o", value: "FORMAT", choices, help: "default: a table" },

@@ -16,7 +16,24 @@ export const runSuite: Command = {
   name: "test",
   usage: "SUBJECT.ts | ADDRESS | cluster.yaml",
   help: "run the conformance suite on your backend or mix",
-  options: {},
+  // The usual ones. The suite's own --help lists all.
+  options: {
+    quick: { type: "boolean", help: "run only small scenarios" },
+    full: { type: "boolean", help: "run more random cases and kill tests" },
+    thorough: { type: "boolean", help: "run varied and larger scenarios" },
+    profile: { type: "string", help: "run only this profile" },
+    filter: { type: "string", help: "run only matching requirements" },
+    skip: { type: "string", help: "leave out matching requirements" },
+    failed: { type: "boolean", help: "run only what failed last time" },
+    list: { type: "boolean", help: "print the selected requirements" },
+    bail: { type: "boolean", help: "stop at the first failure" },
+    exec: { type: "string", help: "test this driver program" },
+    workers: { type: "string", help: "the number of processes" },
+    seed: { type: "string", help: "the seed of all random choices" },
+    timeout: { type: "string", help: "seconds that a check may go without progress" },
+    report: { type: "string", help: "write reports to this directory" },
+    verbose: { type: "boolean", help: "print every result" },
+  },
   passesArguments: true,
   async run(values, _, { environment, untilInterrupted }) {
     if (values.length === 0)

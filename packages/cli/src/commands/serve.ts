@@ -81,7 +81,8 @@ interface Started extends Service {
 export const serve: Command = {
   name: "serve",
   usage: "ADDRESS | cluster.yaml",
-  help: "serve a store to kubectl, or start the faces of a cluster file",
+  help: "serve a store to kubectl or as etcd, or start the faces of a cluster file",
+  examples: ["./data -f manifests/", "./data --protocol etcd", "cluster.yaml"],
   options: {
     ...fileOptions,
     port: { type: "string", short: "p", value: "PORT", help: "default: 8001; 0 picks a free port" },

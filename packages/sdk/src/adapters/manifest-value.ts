@@ -1,5 +1,7 @@
 /** The format-independent, lossless representation of a manifest. */
 
+const decimalNumber = Symbol.for("engenho.manifest.decimalNumber");
+
 /** A number stored as text in JSON's grammar, so that it loses no precision. */
 export class DecimalNumber {
   /** The number as written, such as `-1.50e400`. */
@@ -8,6 +10,20 @@ export class DecimalNumber {
   /** Does not validate the text. The readers and writers do that. */
   constructor(text: string) {
     this.text = text;
+  }
+
+  static {
+    Object.defineProperty(this.prototype, decimalNumber, { value: true });
+  }
+
+  /** Makes `instanceof DecimalNumber` true for numbers from another copy of this package. */
+  static [Symbol.hasInstance](value: unknown): boolean {
+    if (this !== DecimalNumber) return Function.prototype[Symbol.hasInstance].call(this, value);
+    if (typeof value !== "object" || value === null || !("text" in value)) return false;
+    // Earlier releases do not set the mark.
+    return (
+      decimalNumber in value || Object.getPrototypeOf(value)?.constructor?.name === "DecimalNumber"
+    );
   }
 }
 

@@ -18,8 +18,7 @@ export interface ResourceRef {
 /** The format of a body. Custom adapters can add other names. */
 export type ResourceFormat = "yaml" | "json" | "hcl" | "native" | (string & {});
 
-declare const revisionBrand: unique symbol;
-declare const cursorBrand: unique symbol;
+// The brands have string keys, because a unique symbol would differ between two copies of the SDK.
 
 /**
  * An opaque version of one resource. Every change produces a new one, and none is reused. Compare
@@ -27,7 +26,7 @@ declare const cursorBrand: unique symbol;
  */
 export type Revision = string & {
   /** A type-level brand that keeps other strings from being used as revisions. */
-  readonly [revisionBrand]: true;
+  readonly revisionBrand: true;
 };
 
 /**
@@ -36,7 +35,7 @@ export type Revision = string & {
  */
 export type Cursor = string & {
   /** A type-level brand that keeps other strings from being used as cursors. */
-  readonly [cursorBrand]: true;
+  readonly cursorBrand: true;
 };
 
 /** A resource as returned by a read. The caller may keep or modify its bytes. */

@@ -1,6 +1,12 @@
-/** A plugin may bring its own copy of the SDK, whose errors must mean the same as ours. */
+/** A plugin may bring its own copy of the SDK, whose errors and values must work like ours. */
 
-import { BackendError, ForeignObjectError, StoreFailedError } from "@engenho/sdk";
+import {
+  BackendError,
+  createInMemoryBackend,
+  DecimalNumber,
+  ForeignObjectError,
+  StoreFailedError,
+} from "@engenho/sdk";
 import { afterAll, expect, test, vi } from "vitest";
 import { SharedSystem, SystemDriver } from "./changes/shared-system.ts";
 import { MapDriver } from "./map-driver.ts";
@@ -8,6 +14,7 @@ import { body, failure, open, ref } from "./support.ts";
 
 vi.resetModules();
 const other = {
+  ...(await import("../../src/adapters/index.ts")),
   ...(await import("../../src/contract/backend-error.ts")),
   ...(await import("../../src/backend/driver-errors.ts")),
 };
@@ -61,4 +68,19 @@ test("a ForeignObjectError from another copy is not treated as a lost race", asy
   const error = await failure(backend.apply("native", body("a")));
   expect(error).toMatchObject({ code: "conflict", retryable: false, ref: ref("a") });
   expect(driver.syncCalls).toEqual([]);
+});
+
+test("an adapter from another copy translates numbers in both directions", async () => {
+  const theirs = { ...other.createAdapterRegistry().select("json"), format: "theirs" };
+  await using backend = await createInMemoryBackend({ adapters: [theirs] });
+  const text = '{"apiVersion":"v1","kind":"Thing","metadata":{"name":"a"},"size":12}';
+  for (const [from, to] of [
+    ["theirs", "yaml"],
+    ["yaml", "theirs"],
+  ] as const) {
+    const applied = await backend.apply(from, new TextEncoder().encode(text));
+    const read = await backend.get(applied.ref, to);
+    expect(new TextDecoder().decode(read.body)).toMatch(/size"?: ?12/);
+  }
+  expect({ text: "1" } instanceof DecimalNumber).toBe(false);
 });

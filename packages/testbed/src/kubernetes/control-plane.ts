@@ -122,6 +122,8 @@ async function startIn(
   const flags = [
     ...storageFlags,
     "--bind-address=127.0.0.1",
+    // Otherwise the server looks for a default route, and exits on a machine that is offline.
+    "--advertise-address=127.0.0.1",
     `--secure-port=${port}`,
     `--cert-dir=${directory}`,
     `--token-auth-file=${file("tokens.csv")}`,

@@ -70,8 +70,6 @@ function fromCheckout(directory: string, root: string): KitSource {
 }
 
 function isFromRegistry(kit: string): boolean {
-  // No registry has this version.
-  if (kitVersion() === "0.0.0") return false;
   const project = kit.slice(0, kit.indexOf(`${sep}node_modules${sep}`));
   const { dependencies, devDependencies } = readManifest(project);
   const specifier = { ...dependencies, ...devDependencies }["@engenho/conformance"] ?? "";
@@ -85,7 +83,8 @@ function isFromRegistry(kit: string): boolean {
 function publishedManifest(installed: string): Manifest {
   const manifest = readManifest(installed);
   const rangeOf = (name: string, specifier: string): string => {
-    if (specifier.startsWith("workspace:")) return `^${kitVersion()}`;
+    if (specifier === "workspace:*") return kitVersion();
+    if (specifier.startsWith("workspace:")) return specifier.slice("workspace:".length);
     if (!specifier.startsWith("catalog:")) return specifier;
     return readManifest(resolve(installed, "../../../..")).dependencies?.[name] ?? "*";
   };

@@ -58,7 +58,7 @@ export function capabilitiesFault(capabilities: unknown): string | undefined {
   const names = Object.keys(shape);
   const unknown = Object.keys(capabilities).find((name) => !names.includes(name));
   if (unknown !== undefined) {
-    return `capabilities.${unknown} is not a known capability; use one of ${names.join(", ")}`;
+    return `capabilities.${unknown} is not a known capability; use one of ${names.join(", ")}, or update @engenho/conformance if it is older than the backend's SDK`;
   }
   for (const [name, isValid] of Object.entries(shape)) {
     const value: unknown = Reflect.get(capabilities, name);

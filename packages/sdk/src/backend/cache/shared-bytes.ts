@@ -7,4 +7,4 @@
  * With this key in the options of an apply or of a `native` list, the caller promises never to
  * modify the bytes, and the cache uses them without a copy. Other backends ignore it.
  */
-export const sharesBytes: unique symbol = Symbol("sharesBytes");
+export const sharesBytes: unique symbol = Symbol.for("engenho.backend.sharesBytes");
