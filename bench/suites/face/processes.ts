@@ -151,6 +151,10 @@ function applier(name: string, argsFor: (file: string) => readonly string[]): Co
   };
 }
 
+/**
+ * It has no target, because the SDK alone neither validates objects nor tracks their field owners.
+ * The cases of `kubectl apply` compare that work with a server that does it too.
+ */
 const commandApply: BenchCase = {
   name: "engenho apply to memory:, CPU time",
   measures: "seconds",
@@ -158,7 +162,6 @@ const commandApply: BenchCase = {
   rounds: { full: 5, small: 3, tiny: 1 },
   subject: applier("engenho apply", (file) => [command, "apply", "-f", file, "-s", "memory:"]),
   floor: applier("the SDK alone", (file) => ["--input-type=module", "--eval", sdkProgram, file]),
-  bar: { atMost: 3 },
 };
 
 export const processCases: readonly BenchCase[] =
