@@ -1,22 +1,19 @@
 /** Finds the Markdown pages that the API reference includes. */
 
-import { globSync } from "node:fs";
+import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 
-/** The most used pages come first. README.md is the front page, so it is not listed. */
-const FIRST = [
-  "docs/using-a-store.md",
-  "docs/writing-a-backend.md",
-  "docs/backends/README.md",
-  "docs/specification.md",
-  "docs/architecture.md",
-];
-
-/** The pages in the root and in `docs`, the README of every example, and the benchmark results. */
+/**
+ * The pages in the root and in `docs`, the README of every example, and the benchmark results.
+ * Those in README's table of pages come first, in its order. README itself is the front page.
+ */
 export function documents(repository: string): string[] {
+  const readme = readFileSync(join(repository, "README.md"), "utf8");
+  const table = readme.slice(readme.indexOf("\n## Documentation\n"));
+  const listed = [...table.matchAll(/\]\(([\w/-]+\.md)\)/g)].map(([, path = ""]) => path);
   const others = globSync(["*.md", "docs/**/*.md", "examples/*/README.md", "bench/*.md"], {
     cwd: repository,
   }).toSorted();
-  const paths = [...FIRST, ...others.filter((path) => path !== "README.md")];
-  return [...new Set(paths)].map((path) => join(repository, path));
+  const paths = [...listed, ...others.filter((path) => path !== "README.md")];
+  return [...new Set(paths.map((path) => join(repository, path)))];
 }

@@ -49,6 +49,10 @@ const app = await Application.bootstrap({
   },
   packagesRequiringDocumentation: packageNames,
   requiredToBeDocumented: [...OptionDefaults.requiredToBeDocumented, "Constructor"],
+  useFirstParagraphOfCommentAsSummary: true,
+  // An implementer reads the required members first. Pages keep the order of `documents`.
+  sort: ["required-first", "source-order"],
+  sortEntryPoints: false,
   categoryOrder: [...taskOrder],
   headings: { readme: false, document: true },
   navigation: { includeFolders: false, includeCategories: true, includeGroups: false },
