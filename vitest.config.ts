@@ -4,11 +4,14 @@
 
 import { availableParallelism } from "node:os";
 import { type TestProjectInlineConfiguration, defineConfig } from "vitest/config";
-import { leftToCi } from "./tools/tests/left-to-ci.ts";
 import { PackagingFirst } from "./tools/tests/packaging-first.ts";
+import { QuickSummary } from "./tools/tests/quick-summary.ts";
 import { SlowestFiles } from "./tools/tests/slowest-files.ts";
 
 type ProjectOptions = NonNullable<TestProjectInlineConfiguration["test"]>;
+
+/** Set by a plain `npm test`, which prints little unless a test fails. */
+const isQuick = process.env["QUICK"] === "true";
 
 const isSoak = process.env["SOAK"] === "true";
 
@@ -133,7 +136,14 @@ export default defineConfig({
     // More workers than cores, because many tests wait for disks, servers and timers.
     maxWorkers: Math.max(4, availableParallelism() - 1),
     sequence: { sequencer: PackagingFirst },
-    reporters: ["default", "json", new SlowestFiles()],
+    reporters: isQuick
+      ? ["minimal", "json", new QuickSummary()]
+      : ["default", "json", new SlowestFiles()],
+    coverage: {
+      include: ["**/src/**/*.ts"],
+      exclude: ["**/testbed/**", "**/templates/**"],
+      reporter: ["text-summary", "html"],
+    },
     outputFile: { json: "reports/vitest.json" },
   },
 });
@@ -196,7 +206,7 @@ function project(root: string, options: ProjectOptions = {}): TestProjectInlineC
       // The workers already use every core, so parallel garbage collection would not help.
       execArgv: ["--single-threaded-gc", "--min-semi-space-size=32"],
       ...options,
-      exclude: ["**/node_modules/**", "**/dist/**", ...leftToCi(root), ...(options.exclude ?? [])],
+      exclude: ["**/node_modules/**", "**/dist/**", ...(options.exclude ?? [])],
     },
   };
 }

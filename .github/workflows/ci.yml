@@ -9,7 +9,32 @@ permissions:
   contents: read
 
 jobs:
+  check:
+    runs-on: ubuntu-latest
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 24
+      - run: npm run check
+
+  # What a newcomer runs: only Node, and no root.
+  quick:
+    runs-on: ubuntu-latest
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with:
+          node-version: "22.19"
+      - run: CI=false npm test
+
   linux:
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1, 2, 3, 4]
     runs-on: ubuntu-latest
     timeout-minutes: 90
     # The tests need Debian's packages, and the privilege to mount filesystems and boot systemd.
@@ -32,7 +57,7 @@ jobs:
           key: testbed-${{ hashFiles('packages/testbed/**') }}
           restore-keys: testbed-
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: .ci/run
+      - run: .ci/run --shard=${{ matrix.shard }}/${{ strategy.job-total }}
 
   portable:
     strategy:

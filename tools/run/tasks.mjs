@@ -2,6 +2,7 @@
 
 import { spawnSync } from "node:child_process";
 import { tmpdir } from "node:os";
+import { quickFiles } from "../tests/quick-files.mjs";
 import { isAtLeast } from "./platform.mjs";
 
 /**
@@ -44,6 +45,11 @@ const PORTABLE_TESTS = [
   "packages/backend-fs/test/layout",
   "tests/platforms/native",
 ];
+
+const isLinux = process.platform === "linux";
+
+/** The test files that run when none is named. */
+const defaultFiles = isLinux ? quickFiles : PORTABLE_TESTS;
 
 const TESTBED = "packages/testbed/src/cli/main.ts";
 
@@ -121,23 +127,55 @@ function vitest() {
 const servers = { name: "servers", command: ["node", TESTBED, "prepare"], live: true };
 
 /**
+ * @param {string} name
+ * @param {readonly string[]} args
+ * @returns {Step}
+ */
+function suite(name, args) {
+  const bin = "packages/conformance/src/cli/bin.ts";
+  return { name, command: ["node", "--conditions=@engenho/source", bin, ...args] };
+}
+
+/**
  * @param {readonly string[]} passedArguments
+ * @returns {Step}
+ */
+function testFiles(passedArguments) {
+  return { name: "tests", command: [...vitest(), ...passedArguments], live: true };
+}
+
+/**
+ * What runs with only Node, as an ordinary user.
+ * @returns {Stages}
+ */
+function quickTests() {
+  const interop = suite("snapshot interop between them", ["interop", ...SUBJECTS]);
+  const conformance = {
+    ...suite("quick conformance suite on memory and on a directory", [
+      ...SUBJECTS,
+      "--quick",
+      "--workers",
+      "auto",
+    ]),
+    announce: "Running the quick conformance suite",
+  };
+  return [
+    [conformance],
+    // Interop needs subject files, and Windows has none for the directory.
+    process.platform === "win32" ? [] : [interop],
+    [{ ...testFiles(defaultFiles), environment: { QUICK: "true" }, hasLastWord: true }],
+  ];
+}
+
+/**
+ * @param {readonly string[]} passedArguments For vitest. They select from all tests.
  * @returns {Stages}
  */
 function tests(passedArguments) {
-  if (process.platform !== "linux") {
-    const files = passedArguments.length > 0 ? passedArguments : PORTABLE_TESTS;
-    const announce = "The tests with real servers, filesystems and systemd need Linux: left out";
-    return [[{ name: "portable tests", command: [...vitest(), ...files], live: true, announce }]];
-  }
-  const step = {
-    name: "tests",
-    command: [...vitest(), ...passedArguments],
-    // Files that are named on the command line always run, even the slow ones.
-    environment: isCi || passedArguments.length > 0 ? {} : { QUICK: "true" },
-    live: true,
-  };
-  return [[servers], [step]];
+  const selected = [[build], isLinux ? [servers] : [], [testFiles(passedArguments)]];
+  if (passedArguments.length > 0) return selected;
+  if (!isCi) return quickTests();
+  return isLinux ? [checks(), ...selected] : [checks(), [build], ...quickTests()];
 }
 
 /**
@@ -248,15 +286,12 @@ export const tasks = {
   ],
   // The `test` script of each package. A package may have several projects, named after it.
   "test-project": ([project, ...passedArguments]) => [
-    [
-      {
-        name: "tests",
-        command: [...vitest(), "--project", `${project}*`, ...passedArguments],
-        live: true,
-      },
-    ],
+    [testFiles(["--project", `${project}*`, ...passedArguments])],
   ],
-  test: (passedArguments) => [checks(), [build], ...tests(passedArguments)],
+  coverage: (passedArguments) => [
+    [testFiles([...(passedArguments.length > 0 ? passedArguments : defaultFiles), "--coverage"])],
+  ],
+  test: tests,
 };
 
 /**

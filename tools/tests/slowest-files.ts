@@ -1,8 +1,7 @@
-/** A vitest reporter that prints the ten slowest files, and how many files the run left out. */
+/** A vitest reporter that prints the ten slowest files. */
 
 import { relative } from "node:path";
 import type { Reporter, TestModule } from "vitest/node";
-import { countLeftToCi } from "./left-to-ci.ts";
 
 const shown = 10;
 
@@ -16,8 +15,6 @@ export class SlowestFiles implements Reporter {
       })),
     );
     if (lines.length > 1) console.log(["", "Slowest files:", ...lines].join("\n"));
-    const left = countLeftToCi();
-    if (left > 0) console.log(`\n${left} files are left to \`CI=true npm test\`.`);
   }
 }
 
