@@ -1,6 +1,6 @@
 /** A backend that declares fewer capabilities than it has still conforms. */
 
-import { createInMemoryBackend, type StoreBackend } from "@engenho/sdk";
+import { createInMemoryBackend, type StoreBackend, wrapBackend } from "@engenho/sdk";
 import { describe, expect, test } from "vitest";
 import {
   defineSubject,
@@ -11,7 +11,6 @@ import {
   type Subject,
   wrapSubject,
 } from "../src/index.ts";
-import { delegate } from "./support/delegate.ts";
 import { type Declared, durableMemory } from "./support/durable-memory.ts";
 import { shareOf } from "./support/share.ts";
 
@@ -102,7 +101,7 @@ describe("claiming less is conformant", () => {
 /** The same backends with different declared capabilities. */
 function declaring(subject: Subject, declared: Declared): Subject {
   return wrapSubject(subject, (backend) =>
-    delegate(backend, { capabilities: { ...backend.capabilities, ...declared } }),
+    wrapBackend(backend, { capabilities: { ...backend.capabilities, ...declared } }),
   );
 }
 
@@ -122,7 +121,7 @@ function altered(declared: Declared, alter: (live: Fields) => Fields): Subject {
       const live = alter(JSON.parse(new TextDecoder().decode(read.body)));
       return { ...read, body: new TextEncoder().encode(JSON.stringify(live)) };
     };
-    return delegate(backend, { get });
+    return wrapBackend(backend, { get });
   };
   return declaring({ name: "altered", open }, { formats: ["json"], ...declared });
 }

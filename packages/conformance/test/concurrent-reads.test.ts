@@ -1,15 +1,14 @@
 import { setTimeout as pause } from "node:timers/promises";
-import { BackendError, createInMemoryBackend } from "@engenho/sdk";
+import { BackendError, createInMemoryBackend, wrapBackend } from "@engenho/sdk";
 import { expect, test } from "vitest";
 import { requirements } from "../src/index.ts";
-import { delegate } from "./support/delegate.ts";
 import { fakeSubject, runAll } from "./support/fake-backend.ts";
 
 test.each(["CONC-006", "CONC-008"])("the readers of %s stop when the writers fail", async (id) => {
   let reads = 0;
   const open = async () => {
     const correct = await createInMemoryBackend();
-    return delegate(correct, {
+    return wrapBackend(correct, {
       apply: () => Promise.reject(new BackendError("no_space", "full", { outcome: "none" })),
       list: (...args) => (reads++, correct.list(...args)),
       snapshot: (...args) => (reads++, correct.snapshot(...args)),

@@ -1,9 +1,8 @@
 /** Recording histories of failing stores: an error is recorded according to its outcome. */
 
-import { BackendError, createInMemoryBackend } from "@engenho/sdk";
+import { BackendError, createInMemoryBackend, wrapBackend } from "@engenho/sdk";
 import { expect, test } from "vitest";
 import { checkWatches, HistoryRecorder } from "../src/index.ts";
-import { delegate } from "./support/delegate.ts";
 
 const ref = { kind: "ConfigMap", namespace: "default", name: "a" };
 
@@ -15,7 +14,7 @@ test.each([
   const apply = async (): Promise<never> => {
     throw new BackendError("unavailable", "away", { outcome });
   };
-  const backend = delegate(correct, { apply });
+  const backend = wrapBackend(correct, { apply });
   const recorder = new HistoryRecorder({ trouble: "told" });
   expect(await recorder.write(1, backend, { ref, value: "v1" })).toEqual({ type });
   expect(recorder.history).toMatchObject([{ result: { type } }]);
@@ -29,7 +28,7 @@ test("a read that fails is left out", async () => {
   const get = async (): Promise<never> => {
     throw new BackendError("unavailable", "away");
   };
-  const backend = delegate(correct, { get });
+  const backend = wrapBackend(correct, { get });
   const recorder = new HistoryRecorder({ trouble: "told" });
   expect(await recorder.get(1, backend, ref)).toEqual({ type: "unknown" });
   expect(recorder.history).toEqual([]);

@@ -15,6 +15,7 @@ import {
   type KindDomain,
   type SnapshotEntry,
   type StoreBackend,
+  wrapBackend,
 } from "@engenho/sdk";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { loadBytes } from "../../../tools/rust-vectors/stored-bytes.ts";
@@ -23,7 +24,6 @@ import { refusal } from "../src/interop/can-hold.ts";
 import { type InteropCell, isInteroperable } from "../src/interop/interop-report.ts";
 import { runInterop } from "../src/interop/run-interop.ts";
 import { rustSnapshot } from "../src/interop/rust-snapshot.ts";
-import { delegate } from "./support/delegate.ts";
 import { runCommand } from "./support/run-command.ts";
 
 const correct: Subject = { name: "correct", open: () => createInMemoryBackend() };
@@ -39,7 +39,7 @@ function subjectWith(
     open: async () => {
       const inner = await createInMemoryBackend();
       const capabilities = { ...inner.capabilities, ...declared };
-      return delegate(inner, { capabilities, ...parts(inner) });
+      return wrapBackend(inner, { capabilities, ...parts(inner) });
     },
   };
 }

@@ -11,7 +11,7 @@ import type { Writable } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { serialize } from "node:v8";
-import { BackendError } from "@engenho/sdk";
+import { BackendError, wrapBackend } from "@engenho/sdk";
 import { describe, expect, test, vi } from "vitest";
 import { requirements } from "../src/requirements/index.ts";
 import type { Subject } from "../src/runner/subject/subject.ts";
@@ -20,7 +20,6 @@ import hangs from "./fixtures/killed/hangs.ts";
 import locksByFile from "./fixtures/killed/locks-by-file.ts";
 import correct from "./fixtures/killed/correct.ts";
 import writesLater from "./fixtures/killed/writes-later.ts";
-import { delegate } from "./support/delegate.ts";
 import { durableMemory } from "./support/durable-memory.ts";
 import { expectFailure } from "./support/expect-failure.ts";
 import { fakeSubject, runAll, runOne } from "./support/fake-backend.ts";
@@ -108,7 +107,7 @@ test("a process whose parent is gone exits", async () => {
 
 test("names of writers begin with a letter, as some systems require", async () => {
   const choosy = wrapSubject(durableMemory(), (backend) =>
-    delegate(backend, {
+    wrapBackend(backend, {
       apply: async (...args) => {
         const result = await backend.apply(...args);
         if (/^[a-z]/.test(result.ref.name)) return result;

@@ -1,6 +1,12 @@
 /** Scenarios: shrinking, repeating, variations, and steps that a backend cannot run. */
 
-import { BackendError, createBackend, referenceKey, type StoreBackend } from "@engenho/sdk";
+import {
+  BackendError,
+  createBackend,
+  referenceKey,
+  type StoreBackend,
+  wrapBackend,
+} from "@engenho/sdk";
 import { expect, test } from "vitest";
 import { rejection } from "../src/checkers/assertions.ts";
 import { applyNamed } from "../src/fixtures/apply-manifests.ts";
@@ -28,14 +34,13 @@ import { describeReference } from "../src/scenarios/references.ts";
 import { Scenario } from "../src/scenarios/scenario.ts";
 import { variation } from "../src/scenarios/scripts.ts";
 import inMemory from "../subjects/in-memory.ts";
-import { delegate } from "./support/delegate.ts";
 import { runAll, requirement } from "./support/fake-backend.ts";
 import { laggingHandles } from "./support/unusual/lagging-handles.ts";
 
 /** Drops the last byte of a resource that was deleted and recreated. */
 function forgetful(backend: StoreBackend): StoreBackend {
   const deleted = new Set<string>();
-  return delegate(backend, {
+  return wrapBackend(backend, {
     delete: async (ref, ...rest) => {
       await backend.delete(ref, ...rest);
       deleted.add(JSON.stringify(ref));
@@ -115,7 +120,7 @@ test("a reader expects no event for a version that is identical to the one it ha
 
 test("a failure names the smallest failing size, and the writes of its resource", async () => {
   const subject = wrapSubject(inMemory, (backend) =>
-    delegate(backend, {
+    wrapBackend(backend, {
       list: async (...args) => {
         const list = await backend.list(...args);
         return { ...list, items: list.items.slice(0, 5) };
@@ -151,7 +156,7 @@ test("a requirement is not applicable if the backend cannot run one of its steps
   const withoutKinds = wrapSubject(
     inMemory,
     (backend) =>
-      new Proxy(delegate(backend, {}), {
+      new Proxy(wrapBackend(backend, {}), {
         get: (inner, key): unknown => (key === "kinds" ? undefined : Reflect.get(inner, key)),
       }),
   );
@@ -225,7 +230,7 @@ test("watches may reject after a long idle period while reads keep working", asy
   const subject = wrapSubject(inMemory, (backend) => {
     const idle = new AbortController();
     const timer = setTimeout(() => idle.abort(), 300_000);
-    return delegate(backend, {
+    return wrapBackend(backend, {
       watch: async (...args) => {
         const watch = await backend.watch(...args);
         const close = () => watch.close();
@@ -250,7 +255,7 @@ test("cutPower and damage are not used on a store that another handle has writte
   const refuse = () => Promise.reject(new Error("it was called"));
   const shared = laggingHandles();
   const declaring = wrapSubject(shared, (backend) =>
-    delegate(backend, { capabilities: { ...backend.capabilities, durability: "power-loss" } }),
+    wrapBackend(backend, { capabilities: { ...backend.capabilities, durability: "power-loss" } }),
   );
   const subject = {
     ...declaring,

@@ -1,11 +1,10 @@
 /** Bugs that the suite once missed, each with the requirement that finds it. */
 
 import inMemory from "../subjects/in-memory.ts";
-import { BackendError, createInMemoryBackend, type StoreBackend } from "@engenho/sdk";
+import { BackendError, createInMemoryBackend, type StoreBackend, wrapBackend } from "@engenho/sdk";
 import { expect, test } from "vitest";
 import { type CheckOptions, requirements, wrapSubject } from "../src/index.ts";
 import { readConcurrently, repeat, scenario } from "../src/scenarios/index.ts";
-import { delegate } from "./support/delegate.ts";
 import { runAll, requirement } from "./support/fake-backend.ts";
 import { laggingHandles } from "./support/unusual/lagging-handles.ts";
 
@@ -14,7 +13,7 @@ type Bug = (inner: StoreBackend) => Partial<StoreBackend>;
 async function result(id: string, bug: Bug, options: CheckOptions = {}) {
   const open = async () => {
     const inner = await createInMemoryBackend({ capabilities: { maxBodyBytes: 2 ** 19 } });
-    return delegate(inner, bug(inner));
+    return wrapBackend(inner, bug(inner));
   };
   const suite = requirements.filter((each) => each.id === id);
   const settings = { full: false, timeoutMs: 120_000, ...options };
@@ -98,7 +97,7 @@ test.for([
 
 test("a watch that misses an abort while it opens is found", async () => {
   const script = scenario(...repeat(6, readConcurrently()));
-  const subject = wrapSubject(inMemory, (one) => delegate(one, missesAnAbortWhileItOpens(one)));
+  const subject = wrapSubject(inMemory, (one) => wrapBackend(one, missesAnAbortWhileItOpens(one)));
   const options = { timeoutMs: 15_000, measureSlowness: () => undefined };
   expect((await runAll([requirement("T-1", script)], subject, options)).requirements).toMatchObject(
     [{ status: "failed", message: expect.stringContaining("aborted while opening") }],
@@ -150,7 +149,9 @@ test("a handle that stops following its system when it is left alone is found", 
       },
     };
   };
-  const subject = wrapSubject(laggingHandles(), (inner) => delegate(inner, sleepsWhenIdle(inner)));
+  const subject = wrapSubject(laggingHandles(), (inner) =>
+    wrapBackend(inner, sleepsWhenIdle(inner)),
+  );
   const suite = requirements.filter(({ id }) => id === "WATCH-038");
   const options = { timeoutMs: 15_000, measureSlowness: () => undefined };
   expect((await runAll(suite, subject, options)).requirements).toMatchObject([

@@ -1,10 +1,9 @@
 /** The suite accepts correct backends that use the freedoms of the specification. */
 
-import { createInMemoryBackend, type StoreBackend } from "@engenho/sdk";
+import { createInMemoryBackend, type StoreBackend, wrapBackend } from "@engenho/sdk";
 import { expect, test } from "vitest";
 import { requirements, type Subject, wrapSubject } from "../src/index.ts";
 import inMemory from "../subjects/in-memory.ts";
-import { delegate } from "./support/delegate.ts";
 import { durableMemory } from "./support/durable-memory.ts";
 import { runAll } from "./support/fake-backend.ts";
 import { laggingHandles } from "./support/unusual/lagging-handles.ts";
@@ -69,7 +68,7 @@ function returningBuffers(backend: StoreBackend): StoreBackend {
     ...resource,
     body: pooled(resource.body),
   });
-  return delegate(backend, {
+  return wrapBackend(backend, {
     snapshot: async (...args) => pooled(await backend.snapshot(...args)),
     get: async (...args) => read(await backend.get(...args)),
     list: async (...args) => {

@@ -9,13 +9,13 @@ import {
   decodeEnvelope,
   encodeEnvelope,
   type StoreBackend,
+  wrapBackend,
 } from "@engenho/sdk";
 import { expect, test } from "vitest";
 import { Fixtures } from "../src/fixtures/fixtures.ts";
 import { requirements } from "../src/index.ts";
 import { malformedManifests } from "../src/requirements/core/malformed-manifests.ts";
 import type { Subject } from "../src/runner/subject/subject.ts";
-import { delegate } from "./support/delegate.ts";
 import { expectFailure } from "./support/expect-failure.ts";
 import { runAll } from "./support/fake-backend.ts";
 
@@ -30,7 +30,7 @@ function subject(formats: readonly string[] | undefined, parts: Parts = () => ({
     name: "whole",
     open: async () => {
       const correct = await createInMemoryBackend({ capabilities });
-      return delegate(correct, parts(correct));
+      return wrapBackend(correct, parts(correct));
     },
   };
 }

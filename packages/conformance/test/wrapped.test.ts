@@ -4,10 +4,10 @@
  */
 
 import { followVerbs, followWatches, traceBackend } from "@engenho/sdk/tracing";
+import { wrapBackend } from "@engenho/sdk";
 import { describe, expect, test, vi } from "vitest";
 import { type BackendWrapper, requirements, type Subject, wrapSubject } from "../src/index.ts";
 import inMemory from "../subjects/in-memory.ts";
-import { delegate } from "./support/delegate.ts";
 import { durableMemory } from "./support/durable-memory.ts";
 import { fakeBackend, fakeSubject, runAll, runOne } from "./support/fake-backend.ts";
 import { shareOf } from "./support/share.ts";
@@ -21,7 +21,7 @@ test("tracing with subscribers, around a pass-through wrapper, keeps the contrac
       end: ({ reason }) => void reported.add(reason),
     }),
   ];
-  const subject = wrapSubject(durableMemory(), (backend) => traceBackend(delegate(backend)));
+  const subject = wrapSubject(durableMemory(), (backend) => traceBackend(wrapBackend(backend, {})));
   // The wrapper must be notified however a watch ends.
   const share = shareOf(requirements, 0);
   const requested = requirements.filter((one) => one.profile === "watch" || share.includes(one));
@@ -58,7 +58,7 @@ test("tracing with subscribers, around a pass-through wrapper, keeps the contrac
 
 test("a wrapper that forgets the options of apply fails the precondition requirements", async () => {
   const forgetful: BackendWrapper = (backend) =>
-    delegate(backend, { apply: (format, body) => backend.apply(format, body) });
+    wrapBackend(backend, { apply: (format, body) => backend.apply(format, body) });
   const { requirements: result } = await runAll(requirements, wrapSubject(inMemory, forgetful), {
     filter: "CORE-044",
   });
@@ -87,7 +87,7 @@ describe("wrapSubject", () => {
       }),
       (backend) => {
         wrapped.push(backend.name);
-        return delegate(backend);
+        return wrapBackend(backend, {});
       },
     );
     const report = await runOne(async (context) => {

@@ -1,10 +1,10 @@
 /** Behaviour that a real kube-apiserver does not have, and so cannot be compared with one. */
 
-import { createInMemoryBackend } from "@engenho/sdk";
+import { createInMemoryBackend, wrapBackend } from "@engenho/sdk";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { at, listAt } from "../src/values/read.ts";
 import { Client, deployment, deployments, pods, podSpec } from "./parity/client.ts";
-import { configMap, configMaps, manifest, serve, withOverride } from "./support.ts";
+import { configMap, configMaps, manifest, serve } from "./support.ts";
 
 test("a list entry that appears twice is stored as the manifest has it, on every apply", async () => {
   const client = new Client((await serve()).face);
@@ -114,13 +114,15 @@ test("a system that manages only the status supplies it, and the rest is simulat
   const kinds = [{ kind: "Pod", managed: "status" }, { kind: "*" }] as const;
   await using plain = await createInMemoryBackend();
   let phase = "Pending";
-  const declared = withOverride(plain, "capabilities", { ...plain.capabilities, kinds });
-  const store = withOverride(declared, "live", async (ref) => ({
-    ref,
-    ready: null,
-    reason: null,
-    object: { status: { phase } },
-  }));
+  const declared = wrapBackend(plain, { capabilities: { ...plain.capabilities, kinds } });
+  const store = wrapBackend(declared, {
+    live: async (ref) => ({
+      ref,
+      ready: null,
+      reason: null,
+      object: { status: { phase } },
+    }),
+  });
   const client = new Client((await serve({}, store)).face);
   await client.ok("POST", pods, { metadata: { name: "a" }, spec: { ...podSpec(), nodeName: "a" } });
   phase = "Running";
@@ -135,6 +137,6 @@ test("a system that manages only the status supplies it, and the rest is simulat
 test("the kubeconfig names the store's default namespace", async () => {
   await using plain = await createInMemoryBackend();
   const capabilities = { ...plain.capabilities, defaultNamespace: "team" };
-  const { face } = await serve({}, withOverride(plain, "capabilities", capabilities));
+  const { face } = await serve({}, wrapBackend(plain, { capabilities }));
   expect(JSON.parse(face.kubeconfig).contexts[0].context.namespace).toBe("team");
 });

@@ -1,16 +1,8 @@
 /** Deleting a namespace or a definition deletes the objects in it. */
 
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { BackendError } from "@engenho/sdk";
-import {
-  configMap,
-  definition,
-  definitions,
-  manifest,
-  mergePatch,
-  serve,
-  withOverride,
-} from "./support.ts";
+import { BackendError, wrapBackend } from "@engenho/sdk";
+import { configMap, definition, definitions, manifest, mergePatch, serve } from "./support.ts";
 
 beforeEach(() => void vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] }));
 afterEach(() => void vi.useRealTimers());
@@ -102,9 +94,9 @@ const custom = (kind: string): object => ({
 test("an interrupted deletion of a definition finishes at the next start", async () => {
   const { store, face } = await serve();
   await face.close();
-  const failing = withOverride(store, "delete", () =>
-    Promise.reject(new BackendError("unavailable", "the system is down")),
-  );
+  const failing = wrapBackend(store, {
+    delete: () => Promise.reject(new BackendError("unavailable", "the system is down")),
+  });
   const first = await serve({}, failing);
   await first.send("POST", definitions, definition("Recipe"));
   await first.send("POST", recipes, custom("Recipe"));

@@ -3,19 +3,11 @@
  * applied.
  */
 
-import { createInMemoryBackend } from "@engenho/sdk";
+import { createInMemoryBackend, wrapBackend } from "@engenho/sdk";
 import { expect, test } from "vitest";
 import { createKubeApi } from "../src/index.ts";
 import { at } from "../src/values/read.ts";
-import {
-  configMap,
-  configMaps,
-  definition,
-  definitions,
-  manifest,
-  serve,
-  withOverride,
-} from "./support.ts";
+import { configMap, configMaps, definition, definitions, manifest, serve } from "./support.ts";
 
 const deployment = {
   apiVersion: "apps/v1",
@@ -232,9 +224,11 @@ test("a status update does not change a Deployment's spec or labels", async () =
 
 test("a delete precondition is checked against a concurrent write", async () => {
   const store = await createInMemoryBackend({ defaultNamespace: "default" });
-  const racing = withOverride(store, "delete", async (...args) => {
-    await store.apply("json", manifest(configMap("a", { n: "2" })));
-    return store.delete(...args);
+  const racing = wrapBackend(store, {
+    delete: async (...args) => {
+      await store.apply("json", manifest(configMap("a", { n: "2" })));
+      return store.delete(...args);
+    },
   });
   const { send } = await serve({}, racing);
   const { body } = await send("POST", configMaps, configMap("a", { n: "1" }));
@@ -345,14 +339,18 @@ test("a forced apply takes a field away from its previous manager", async () => 
 test("preconditions that are declared only for the kind are used", async () => {
   await using store = await createInMemoryBackend();
   const kinds = [{ kind: "*", preconditions: store.capabilities.preconditions }];
-  const declaring = withOverride(store, "capabilities", {
-    ...store.capabilities,
-    preconditions: [],
-    kinds,
+  const declaring = wrapBackend(store, {
+    capabilities: {
+      ...store.capabilities,
+      preconditions: [],
+      kinds,
+    },
   });
-  const racing = withOverride(declaring, "apply", async (format, body, options) => {
-    await store.apply(format, body);
-    return store.apply(format, body, options);
+  const racing = wrapBackend(declaring, {
+    apply: async (format, body, options) => {
+      await store.apply(format, body);
+      return store.apply(format, body, options);
+    },
   });
   const { send } = await serve({}, racing);
   expect((await send("POST", configMaps, configMap("a"))).status).toBe(409);

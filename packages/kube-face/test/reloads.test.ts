@@ -1,11 +1,11 @@
 /** The history of a kind after its store has been reloaded, with changes lost or taken back. */
 
-import { createInMemoryBackend, type Watch, type WatchEvent } from "@engenho/sdk";
+import { createInMemoryBackend, type Watch, type WatchEvent, wrapBackend } from "@engenho/sdk";
 import { PassThrough } from "node:stream";
 import { expect, onTestFinished, test } from "vitest";
 import { KindCache } from "../src/cache/kind-cache.ts";
 import { KindFeed } from "../src/cache/kind-feed.ts";
-import { configMap, manifest, withOverride } from "./support.ts";
+import { configMap, manifest } from "./support.ts";
 
 function added(name: string, position: number): object {
   const ref = { kind: "ConfigMap", namespace: "default", name };
@@ -25,11 +25,13 @@ async function cacheAfter(...events: readonly object[]): Promise<KindCache> {
   const watch = Object.assign(stream as AsyncIterable<WatchEvent>, {
     close: async () => void stream.end(),
   });
-  const positioned = withOverride(memory, "capabilities", {
-    ...memory.capabilities,
-    position: true,
+  const positioned = wrapBackend(memory, {
+    capabilities: {
+      ...memory.capabilities,
+      position: true,
+    },
   });
-  const store = withOverride(positioned, "watch", async () => watch as unknown as Watch);
+  const store = wrapBackend(positioned, { watch: async () => watch as unknown as Watch });
   const kind = {
     kind: "ConfigMap",
     isNamespaced: true,

@@ -1,7 +1,8 @@
 /** A served store can be backed up and checked through its URL. */
 
+import { wrapBackend } from "@engenho/sdk";
 import { expect, test } from "vitest";
-import { configMap, configMaps, serve, withOverride } from "./support.ts";
+import { configMap, configMaps, serve } from "./support.ts";
 
 test("the snapshot route returns the store's exact snapshot", async () => {
   const { face, store, send } = await serve();
@@ -28,9 +29,11 @@ test("the diagnostics route describes the store", async () => {
 
 test("the live route reports readiness, and an error has the store's code", async () => {
   const { store } = await serve();
-  const withLive = withOverride(store, "live", async (ref) => {
-    await store.get(ref, "json");
-    return { ref, ready: false, reason: "starting", object: {} };
+  const withLive = wrapBackend(store, {
+    live: async (ref) => {
+      await store.get(ref, "json");
+      return { ref, ready: false, reason: "starting", object: {} };
+    },
   });
   const { send } = await serve({}, withLive);
   await send("POST", configMaps, configMap("a"));

@@ -73,21 +73,6 @@ export function definition(kind: string, spec: object = anyObject, version: obje
 
 export const definitions = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
 
-/** Wraps a store and replaces one of its members. */
-export function withOverride<Name extends keyof StoreBackend>(
-  store: StoreBackend,
-  own: Name,
-  method: StoreBackend[Name],
-): StoreBackend {
-  return new Proxy(store, {
-    get(target, name) {
-      if (name === own) return method;
-      const value: unknown = Reflect.get(target, name);
-      return typeof value === "function" ? value.bind(target) : value;
-    },
-  });
-}
-
 /** A manifest as bytes, for writing to the store directly. */
 export function manifest(object: object): Uint8Array {
   return new TextEncoder().encode(JSON.stringify(object));

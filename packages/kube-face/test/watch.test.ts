@@ -3,21 +3,13 @@
 import { IncomingMessage, ServerResponse } from "node:http";
 import { Socket } from "node:net";
 import { Writable } from "node:stream";
-import { BackendError, createInMemoryBackend } from "@engenho/sdk";
+import { BackendError, createInMemoryBackend, wrapBackend } from "@engenho/sdk";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { watchObjects } from "../src/http/watch-objects.ts";
 import { builtInKind } from "../src/kinds/built-in-kinds.ts";
 import { ObjectStore } from "../src/resources/object-store.ts";
 import { at, textAt } from "../src/values/read.ts";
-import {
-  configMap,
-  configMaps,
-  watch,
-  manifest,
-  serve,
-  type WatchedEvent,
-  withOverride,
-} from "./support.ts";
+import { configMap, configMaps, watch, manifest, serve, type WatchedEvent } from "./support.ts";
 
 const summary = ({ type, object }: WatchedEvent): unknown[] => [
   type,
@@ -74,11 +66,12 @@ test("an object that stops matching the selector is reported as deleted", async 
 test("a kind that could not be read at first can be read later", async () => {
   await using store = await createInMemoryBackend();
   let failures = 1;
-  const flaky = withOverride(store, "watch", (...args) =>
-    args[0] === "ConfigMap" && failures-- > 0
-      ? Promise.reject(new BackendError("unavailable", "the system is down"))
-      : store.watch(...args),
-  );
+  const flaky = wrapBackend(store, {
+    watch: (...args) =>
+      args[0] === "ConfigMap" && failures-- > 0
+        ? Promise.reject(new BackendError("unavailable", "the system is down"))
+        : store.watch(...args),
+  });
   const { send } = await serve({}, flaky);
   expect((await send("GET", configMaps)).status).toBe(503);
   expect((await send("GET", configMaps)).status).toBe(200);

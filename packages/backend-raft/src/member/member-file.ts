@@ -1,8 +1,9 @@
 /** Reads and writes `member.json`, which holds what a node needs in order to restart. */
 
-import { readFile, rename, writeFile } from "node:fs/promises";
+import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { BackendError } from "@engenho/sdk";
+import { replaceFile } from "@engenho/sdk/files";
 
 /** The content of `member.json`. */
 export interface MemberRecord {
@@ -37,10 +38,9 @@ export async function readMember(directory: string): Promise<MemberRecord | unde
   throw new BackendError("corrupt", `${path} is corrupt or was not written by this backend`);
 }
 
-/** Replaces `member.json` atomically. */
+/** Replaces `member.json` atomically and durably. */
 export async function writeMember(directory: string, record: MemberRecord): Promise<void> {
   const path = join(directory, "member.json");
   const text = JSON.stringify({ format: FORMAT, ...record }, null, 2);
-  await writeFile(`${path}.new`, `${text}\n`, { flush: true, mode: 0o600 });
-  await rename(`${path}.new`, path);
+  await replaceFile(path, Buffer.from(`${text}\n`), { mode: 0o600 });
 }

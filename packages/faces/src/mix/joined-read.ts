@@ -4,9 +4,9 @@
  */
 
 import { BackendError, type ReadOptions, type StoreBackend } from "@engenho/sdk";
+import { unlessAborted } from "@engenho/sdk/internal";
 import type { Gate } from "./gate.ts";
 import { inPart } from "./report-error.ts";
-import { unlessAborted } from "./waiting.ts";
 
 /** How long a read waits for earlier writes. Later writes are blocked meanwhile. */
 const waitTimeoutMs = 10_000;

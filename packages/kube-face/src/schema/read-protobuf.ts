@@ -1,5 +1,6 @@
 /** Decodes the protobuf that Go's typed clients send into the equivalent JSON. */
 
+import { protobuf } from "@engenho/sdk/internal";
 import { type Json, type JsonObject, parseJson } from "../values/json.ts";
 import { checkKey } from "../values/limits.ts";
 import { numberAt, textAt } from "../values/read.ts";
@@ -33,30 +34,18 @@ function bytesOf(value: WireValue | undefined): Uint8Array {
 
 /** Yields each field of a message: its number, and its varint or bytes. */
 function* readWire(bytes: Uint8Array): Generator<[number, WireValue]> {
-  let offset = 0;
-  const readNumber = (): bigint => {
-    let number = 0n;
-    for (let shift = 0n; shift < 70n; shift += 7n) {
-      const byte = bytes[offset++];
-      if (byte === undefined) break;
-      number |= BigInt(byte & 0x7f) << shift;
-      if (byte < 0x80) return BigInt.asIntN(64, number);
-    }
-    throw new Error("the protobuf message is truncated");
-  };
-  while (offset < bytes.length) {
-    const tag = Number(readNumber());
+  const reader = new protobuf.Reader(bytes);
+  while (reader.at < reader.end) {
+    const tag = reader.number();
     const wireType = tag & 7;
-    if (wireType === 0) {
-      yield [tag >> 3, readNumber()];
+    if (wireType === protobuf.wireTypes.varint) {
+      yield [tag >> 3, reader.bigint()];
       continue;
     }
-    const length = wireType === 2 ? Number(readNumber()) : { 1: 8, 5: 4 }[wireType];
-    if (length === undefined || length < 0 || offset + length > bytes.length) {
-      throw new Error("the protobuf message is truncated");
-    }
-    yield [tag >> 3, bytes.subarray(offset, offset + length)];
-    offset += length;
+    let start = reader.at;
+    if (wireType === protobuf.wireTypes.delimited) start = reader.delimited();
+    else reader.skip(wireType);
+    yield [tag >> 3, bytes.subarray(start, reader.at)];
   }
 }
 

@@ -10,15 +10,15 @@ import {
   type StoreBackend,
   type Watch,
   type WatchEvent,
+  wrapBackend,
 } from "@engenho/sdk";
 import { nextTurn } from "../../../src/runner/timing/next-turn.ts";
-import { delegate } from "../delegate.ts";
 
 type ChangeEvent = Extract<WatchEvent, { readonly resource: Resource }>;
 
 /** Wraps a backend so that events of different resources are delivered out of write order. */
 export function unorderedWatches(backend: StoreBackend): StoreBackend {
-  return delegate(backend, {
+  return wrapBackend(backend, {
     watch: async (kind, namespace, format, { since, ...options } = {}) => {
       const known = since === undefined ? undefined : readCursor(since);
       const given = known === undefined ? options : { ...options, since: known.since };

@@ -1,4 +1,4 @@
-/** The Protocol Buffers codec of backend-raft and etcd-face. */
+/** The Protocol Buffers codec of backend-raft and both faces. */
 
 export {
   binaryText,
@@ -11,5 +11,5 @@ export {
   type Kind,
   text,
 } from "./kinds.ts";
-export type { Reader, Writer } from "./wire.ts";
+export { Reader, wireTypes, type Writer } from "./wire.ts";
 export { type Field, field, message, nested, repeated, repeatedText } from "./message.ts";
