@@ -4,7 +4,7 @@
  */
 
 import { createHash } from "node:crypto";
-import { mkdirSync, readdirSync, readFileSync, utimesSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, statSync, utimesSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
 import { type FileOperations, secondsOf } from "../src/file-operations.ts";
 import { directOperations as direct } from "./direct-operations.ts";
@@ -50,6 +50,8 @@ export class RecordedDisk {
       if (!entry.isFile() || entry.name === "_lock") return true;
       const path = join(entry.parentPath, entry.name);
       const node = this.#find(path);
+      // Tests take away the permission to read. Only root could still compare such a file.
+      if ((statSync(path).mode & 0o400) === 0) return node !== undefined;
       return (
         node !== undefined &&
         "content" in node &&
