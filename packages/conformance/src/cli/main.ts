@@ -1,5 +1,6 @@
 /** The command's entry point: picks a subcommand or a run, and turns errors into one line. */
 
+import { UsageError } from "@engenho/sdk/internal";
 import { kitVersion } from "../report/kit-version.ts";
 import { requirements } from "../requirements/index.ts";
 import { CannotRunError } from "../runner/results/cannot-run-error.ts";
@@ -12,7 +13,6 @@ import { protectAddress } from "./secrets.ts";
 import type { ExitStatus, Subcommand } from "./subcommand.ts";
 import { subcommands } from "./subcommands.ts";
 import type { Terminal } from "./terminal.ts";
-import { UsageError } from "./usage-error.ts";
 
 /**
  * Runs the command and returns its exit status. Results go to the terminal, errors to `printError`.

@@ -1,13 +1,13 @@
 /** Parses the command line of a run. */
 
 import { availableParallelism } from "node:os";
+import { UsageError } from "@engenho/sdk/internal";
 import { type ReportFormat, reportFormats } from "../report/formats.ts";
 import type { Profile } from "../requirements/requirement.ts";
 import { profiles } from "../runner/select-requirements.ts";
 import type { ProgramSource } from "../runner/subject/subject-source.ts";
 import { integer, milliseconds, profileNamed, readOptions } from "./read-options.ts";
 import { subcommandHelp } from "./subcommands.ts";
-import { UsageError } from "./usage-error.ts";
 import { defaultMaxHandles, leastMaxHandles } from "../runner/admission.ts";
 import { requirements } from "../requirements/index.ts";
 

@@ -1,9 +1,9 @@
 /** Helpers that parse options and throw a UsageError for invalid ones. */
 
 import { parseArgs, type ParseArgsOptionsConfig } from "node:util";
+import { UsageError } from "@engenho/sdk/internal";
 import { profiles } from "../runner/select-requirements.ts";
 import type { Profile } from "../requirements/requirement.ts";
-import { UsageError } from "./usage-error.ts";
 
 /** Calls Node's `parseArgs`, and turns its errors into UsageErrors. */
 export function readOptions<const Options extends ParseArgsOptionsConfig>(

@@ -7,6 +7,7 @@ import { existsSync, statSync } from "node:fs";
 import { extname, isAbsolute, join, relative } from "node:path";
 import { redactAddress } from "@engenho/sdk";
 import { hasScheme } from "@engenho/sdk/plugins";
+import { UsageError } from "@engenho/sdk/internal";
 import type { SubjectReport } from "../report/report.ts";
 import { addressSubject } from "../runner/subject/address-subject.ts";
 import { loadSubject } from "../runner/subject/load-subject.ts";
@@ -15,7 +16,6 @@ import type { Subject } from "../runner/subject/subject.ts";
 import type { ProgramSource } from "../runner/subject/subject-source.ts";
 import { editDistance } from "./edit-distance.ts";
 import { subcommands } from "./subcommands.ts";
-import { UsageError } from "./usage-error.ts";
 
 export interface Target {
   readonly subject: Subject;

@@ -2,11 +2,11 @@
 
 import { relative } from "node:path";
 import { fileURLToPath } from "node:url";
+import { shellQuote } from "@engenho/sdk/internal";
 import { beforeAll, describe, test, vi } from "vitest";
 import { failsRun } from "../report/provisional.ts";
 import { replayOptions } from "../report/replay-command.ts";
 import type { RequirementReport } from "../report/report.ts";
-import { shellQuote } from "../report/shell-quote.ts";
 import { traceLines } from "../report/trace-lines.ts";
 import { requirements as suite } from "../requirements/index.ts";
 import type { Requirement } from "../requirements/requirement.ts";

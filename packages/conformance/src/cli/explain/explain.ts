@@ -1,12 +1,12 @@
 /** `conformance explain`: what a requirement is for, and what to do about a failure. */
 
+import { UsageError } from "@engenho/sdk/internal";
 import { requirements } from "../../requirements/index.ts";
 import type { Profile, Requirement } from "../../requirements/requirement.ts";
 import { commandAsRun } from "../command-as-run.ts";
 import { listLines } from "../list/list-lines.ts";
 import { readOptions } from "../read-options.ts";
 import type { Subcommand } from "../subcommand.ts";
-import { UsageError } from "../usage-error.ts";
 import { explainLines } from "./explain-lines.ts";
 import { knownBugs } from "./known-bugs.ts";
 import { nearestIds } from "./nearest-ids.ts";

@@ -1,11 +1,10 @@
 /** `conformance init`: creates a plugin package for a new backend. */
 
 import { basename, resolve } from "node:path";
-import { shellQuote } from "../../report/shell-quote.ts";
+import { UsageError, shellQuote } from "@engenho/sdk/internal";
 import { align } from "../align.ts";
 import { readOptions } from "../read-options.ts";
 import type { Subcommand } from "../subcommand.ts";
-import { UsageError } from "../usage-error.ts";
 import { kitSource } from "./kit-source.ts";
 import { checkPackageName, pluginPrefix, schemeFor } from "./package-name.ts";
 import { type Project, scaffold, starts } from "./scaffold.ts";

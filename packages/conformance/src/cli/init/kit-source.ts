@@ -7,8 +7,8 @@ import { existsSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join, resolve, sep } from "node:path";
 import { fileURLToPath } from "node:url";
+import { shellQuote } from "@engenho/sdk/internal";
 import { kitVersion } from "../../report/kit-version.ts";
-import { shellQuote } from "../../report/shell-quote.ts";
 import { tarballOf } from "./tarball.ts";
 
 const required = ["@engenho/sdk", "@engenho/conformance"];

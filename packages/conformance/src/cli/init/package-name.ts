@@ -1,7 +1,7 @@
 /** Validates a new package's name, and derives its scheme and identifiers. */
 
 import { isBuiltin } from "node:module";
-import { UsageError } from "../usage-error.ts";
+import { UsageError } from "@engenho/sdk/internal";
 
 /** The commands find a plugin by itself if its package is named with this prefix and the scheme. */
 export const pluginPrefix: string = "engenho-backend-";

@@ -2,11 +2,10 @@
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { shellQuote } from "../../report/shell-quote.ts";
+import { UsageError, shellQuote } from "@engenho/sdk/internal";
 import { makeReportDirectory as makeDirectory } from "../../report/write-reports.ts";
 import { CannotRunError } from "../../runner/results/cannot-run-error.ts";
 import { errorLine } from "../../runner/results/error-line.ts";
-import { UsageError } from "../usage-error.ts";
 import { refuseNonEmpty } from "./scaffold.ts";
 
 interface Language {

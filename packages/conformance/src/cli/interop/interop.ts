@@ -1,6 +1,7 @@
 /** `conformance interop`: checks that backends can restore each other's snapshots. */
 
 import { join } from "node:path";
+import { UsageError } from "@engenho/sdk/internal";
 import { resolveSettings } from "../../runner/check-settings.ts";
 import type { Subject } from "../../runner/subject/subject.ts";
 import { isInteroperable } from "../../interop/interop-report.ts";
@@ -10,7 +11,6 @@ import { loadSubject } from "../../runner/subject/load-subject.ts";
 import { milliseconds, readOptions } from "../read-options.ts";
 import { withReportErrors } from "../report-errors.ts";
 import type { Subcommand } from "../subcommand.ts";
-import { UsageError } from "../usage-error.ts";
 import { startWatchdog } from "../../runner/timing/watchdog.ts";
 import { matrixLines } from "./matrix-lines.ts";
 

@@ -1,5 +1,6 @@
 /** `conformance list`: the requirements, for people or as JSON. */
 
+import { UsageError } from "@engenho/sdk/internal";
 import { selectRequirements } from "../../runner/select-requirements.ts";
 import { isProvisional } from "../../report/provisional.ts";
 import { requirements } from "../../requirements/index.ts";
@@ -7,7 +8,6 @@ import type { Requirement } from "../../requirements/requirement.ts";
 import { applicability } from "../../requirements/applicability.ts";
 import { profileNamed, readOptions } from "../read-options.ts";
 import type { Subcommand } from "../subcommand.ts";
-import { UsageError } from "../usage-error.ts";
 import { listLines } from "./list-lines.ts";
 
 const help = `Usage: conformance list [options]

@@ -1,3 +1,0 @@
-/** Quotes text as one word for the shell of this platform. */
-
-export { shellQuote } from "@engenho/sdk/internal";
