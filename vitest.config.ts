@@ -136,9 +136,7 @@ export default defineConfig({
     // More workers than cores, because many tests wait for disks, servers and timers.
     maxWorkers: Math.max(4, availableParallelism() - 1),
     sequence: { sequencer: PackagingFirst },
-    reporters: isQuick
-      ? ["minimal", "json", new QuickSummary()]
-      : ["default", "json", new SlowestFiles()],
+    reporters: isQuick ? ["minimal", new QuickSummary()] : ["default", "json", new SlowestFiles()],
     coverage: {
       include: ["**/src/**/*.ts"],
       exclude: ["**/testbed/**", "**/templates/**"],

@@ -38,7 +38,7 @@ const repository = join(import.meta.dirname, "../..");
 const installsEach = process.env["SOAK"] === "true";
 const installOptions = ["--prefer-offline", "--no-audit", "--no-fund"];
 /** Languages of blocks that are only shown. */
-const shownOnly = ["text", "json", "yaml", "hcl", "rust", "ini", "go", "python", "md", "mermaid"];
+const shownOnly = ["text", "json", "yaml", "hcl", "rust", "ini", "go", "python", "md"];
 
 /** The etcd that pages use. Without a server, their blocks are skipped. */
 const exampleEndpoint = "http://127.0.0.1:2379";

@@ -64,7 +64,6 @@ const app = await Application.bootstrap({
     "rust",
     "hcl",
     "markdown",
-    "mermaid",
     "text",
   ],
   hideGenerator: true,

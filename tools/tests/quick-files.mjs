@@ -54,7 +54,6 @@ const namesByDirectory = {
     "linearizability/histories",
     "report-formats",
     "requirements",
-    "watches/check-watches",
   ],
   "packages/backend-fs/test": [
     "close",
@@ -79,7 +78,7 @@ const namesByDirectory = {
   ],
   "packages/faces/test": ["capabilities", "misplaced", "mix"],
   "packages/cli/test": ["commands", "files", "help", "routes"],
-  "tests/released": ["third-data", "fourth-data"],
+  "tests/released": ["fourth-data"],
 };
 
 /** Paths from the root of the repository. */
