@@ -2,6 +2,8 @@
  * Assertions for checks. Each failure is one line that says what was expected and what happened.
  */
 
+// bundle: own file, because failure-origin.ts skips its stack frames by name.
+
 import { AssertionError } from "node:assert";
 import { inspect } from "node:util";
 import {

@@ -1,5 +1,7 @@
 /** Records on a failure which requirement it violates. One check can enforce many. */
 
+// bundle: own file, because failure-origin.ts skips its stack frames by name.
+
 import { causeChain } from "./error-line.ts";
 
 /** The fields that the suite adds to the errors of checks. */

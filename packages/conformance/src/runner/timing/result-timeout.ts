@@ -1,5 +1,7 @@
 /** Timeouts for a single expected result, such as a watch event. */
 
+// bundle: own file, because failure-origin.ts skips its stack frames by name.
+
 import { AssertionError } from "node:assert";
 import { formatDuration, settleUnlessIdle, timedOut } from "./deadline.ts";
 import { measureSlowness } from "./machine.ts";
