@@ -4,7 +4,7 @@ import { X509Certificate } from "node:crypto";
 import { once } from "node:events";
 import { createSecureServer, type Http2ServerRequest, type Http2ServerResponse } from "node:http2";
 import { createServer as createHttp1Server } from "node:https";
-import type { AddressInfo } from "node:net";
+import { type AddressInfo, createServer, type Socket } from "node:net";
 import type { TLSSocket } from "node:tls";
 import { expect, onTestFinished, test } from "vitest";
 import type { Access } from "../src/access/access.ts";
@@ -46,6 +46,20 @@ test("a watch is retried after a 401 with a new token, and after a 429", async (
   const lines: string[] = [];
   await client.send({ path: "/", onLine: (line) => lines.push(line) });
   expect(lines).toEqual(["one", "two"]);
+});
+
+test("close ends a connection whose server has stalled", async () => {
+  const stalled = createServer();
+  await once(stalled.listen(0, "127.0.0.1"), "listening");
+  onTestFinished(() => void stalled.close());
+  const server = new URL(`https://127.0.0.1:${(stalled.address() as AddressInfo).port}`);
+  const client = await clientOf(() => {}, { server });
+  const failure = failureOf(client.send({ path: "/" }));
+  const [socket] = (await once(stalled, "connection")) as [Socket];
+  await once(socket, "data");
+  client.close();
+  await expect.poll(() => socket.destroyed, { timeout: 20_000 }).toBe(true);
+  expect(await failure).toMatchObject({ outcome: "none" });
 });
 
 test("a Retry-After beyond the time limit is not waited for", async () => {

@@ -5,7 +5,7 @@
 
 import { once } from "node:events";
 import * as http2 from "node:http2";
-import type { ConnectionOptions } from "node:tls";
+import { connect, type ConnectionOptions, type TLSSocket } from "node:tls";
 import { BackendError } from "@engenho/sdk";
 import { clientTlsOptions } from "@engenho/sdk/internal";
 import type { Access } from "../access/access.ts";
@@ -38,6 +38,11 @@ export class Connections {
   readonly #access: Access;
   readonly #timeoutMs: number;
   readonly #open = new Map<http2.ClientHttp2Session, Usage>();
+  /**
+   * A destroyed session only ends its socket, which stays open if a write never finishes. This also
+   * has the sockets that are still connecting.
+   */
+  readonly #sockets = new Set<TLSSocket>();
   /** Shared by all callers that wait for a connection. */
   #opening: Promise<void> | undefined;
   #isClosed = false;
@@ -82,12 +87,16 @@ export class Connections {
   close(): void {
     this.#isClosed = true;
     for (const session of this.#open.keys()) session.destroy();
+    for (const socket of this.#sockets) socket.destroy();
   }
 
   async #connect(): Promise<void> {
     const { server } = this.#access;
     const settings = { initialWindowSize: streamWindowBytes };
-    const session = http2.connect(server.origin, { ...(await this.#tlsOptions()), settings });
+    const options = await this.#tlsOptions();
+    if (this.#isClosed) return;
+    const socket = this.#openSocket(options);
+    const session = http2.connect(server.origin, { createConnection: () => socket, settings });
     // Later errors end the streams, which report them.
     session.on("error", () => {});
     session.once("close", () => session.emit("error", new Error("the connection was closed")));
@@ -100,15 +109,24 @@ export class Connections {
       session.setLocalWindowSize(connectionWindowBytes);
     } catch (error) {
       session.destroy();
+      socket.destroy();
       throw this.#connectError(error as NodeJS.ErrnoException, isOtherProtocol);
     }
     this.#open.set(session, { streams: 0, isRetired: false });
-    const pinging = startPinging(session);
-    session.once("close", () => {
+    const pinging = startPinging(session, socket);
+    socket.once("close", () => {
       clearInterval(pinging);
       this.#open.delete(session);
     });
     if (this.#isClosed) session.destroy();
+  }
+
+  #openSocket(options: ConnectionOptions): TLSSocket {
+    const { hostname, port } = this.#access.server;
+    const host = hostname.replace(/^\[(.*)\]$/, "$1");
+    const socket = connect({ ...options, host, port: Number(port || 443), ALPNProtocols: ["h2"] });
+    this.#sockets.add(socket);
+    return socket.once("close", () => this.#sockets.delete(socket));
   }
 
   async #tlsOptions(): Promise<ConnectionOptions> {
@@ -134,13 +152,14 @@ export class Connections {
   }
 }
 
-function startPinging(session: http2.ClientHttp2Session): NodeJS.Timeout {
+function startPinging(session: http2.ClientHttp2Session, socket: TLSSocket): NodeJS.Timeout {
   let isUnanswered = false;
   const onAnswer = (): void => {
     isUnanswered = false;
   };
   return setInterval(() => {
-    if (isUnanswered) session.destroy(new Error("it did not answer a ping"));
-    else if (!session.destroyed) isUnanswered = session.ping(onAnswer);
+    if (session.destroyed) socket.destroy();
+    else if (isUnanswered) session.destroy(new Error("it did not answer a ping"));
+    else isUnanswered = session.ping(onAnswer);
   }, pingMs).unref();
 }
