@@ -4,7 +4,7 @@ import { X509Certificate } from "node:crypto";
 import { once } from "node:events";
 import { createSecureServer, type Http2ServerRequest, type Http2ServerResponse } from "node:http2";
 import { createServer as createHttp1Server } from "node:https";
-import { type AddressInfo, createServer, type Socket } from "node:net";
+import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 import type { TLSSocket } from "node:tls";
 import { expect, onTestFinished, test } from "vitest";
 import type { Access } from "../src/access/access.ts";
@@ -60,6 +60,24 @@ test("close ends a connection whose server has stalled", async () => {
   client.close();
   await expect.poll(() => socket.destroyed, { timeout: 20_000 }).toBe(true);
   expect(await failure).toMatchObject({ outcome: "none" });
+});
+
+test("a reset at the end of the TLS handshake fails the request without a timeout", async () => {
+  const { port } = new URL(`https://${(await clientOf(() => {})).host}`);
+  const proxy = createServer((socket) => {
+    const upstream = connect(Number(port), "127.0.0.1");
+    socket.pipe(upstream).once("data", (handshake: Buffer) => {
+      socket.write(handshake, () => socket.resetAndDestroy());
+      upstream.destroy();
+    });
+  });
+  await once(proxy.listen(0, "127.0.0.1"), "listening");
+  onTestFinished(() => void proxy.close());
+  const server = new URL(`https://127.0.0.1:${(proxy.address() as AddressInfo).port}`);
+  const client = await clientOf(() => {}, { server });
+  const failure = await failureOf(client.send({ path: "/" }));
+  expect(failure).toMatchObject({ code: "unavailable", outcome: "none" });
+  expect(failure).not.toMatchObject({ cause: { name: "AbortError" } });
 });
 
 test("a Retry-After beyond the time limit is not waited for", async () => {

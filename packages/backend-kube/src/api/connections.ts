@@ -103,6 +103,8 @@ export class Connections {
     let isOtherProtocol = false;
     session.once("connect", () => {
       isOtherProtocol = session.alpnProtocol !== "h2";
+      // Node reports no error for a reset that arrives together with the end of the TLS handshake.
+      if (socket.remoteAddress === undefined) socket.destroy(new Error("the connection was reset"));
     });
     try {
       await once(session, "remoteSettings", { signal: AbortSignal.timeout(this.#timeoutMs) });
