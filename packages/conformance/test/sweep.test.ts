@@ -15,31 +15,34 @@ import { type OpenWrite, PossibleState } from "../src/sweep/possible-state.ts";
 import type { Trial } from "../src/sweep/trial.ts";
 import { requirement, runAll } from "./support/fake-backend.ts";
 
-describe.each(Object.values(calls))("the plan for $text", (call) => {
-  const plan = (extent: Extent): Trial[] =>
-    planTrials({
-      call,
-      extent,
-      size: "small",
-      messages: { request: 5, reply: 5 },
-      random: new Random(Number(process.env["SEED"])),
+describe.each(Object.values(calls).filter((each) => typeof each === "object"))(
+  "the plan for $text",
+  (call) => {
+    const plan = (extent: Extent): Trial[] =>
+      planTrials({
+        call,
+        extent,
+        size: "small",
+        messages: { request: 5, reply: 5 },
+        random: new Random(Number(process.env["SEED"])),
+      });
+    const kindOf = ({ direction, arrives, ending }: Trial): string =>
+      [
+        direction,
+        arrives === "nothing" || arrives === "everything" ? arrives : "part",
+        ending,
+      ].join();
+    const kinds = 2 * 3 * 4;
+
+    test("has every kind of fault by default", () => {
+      expect(new Set(plan("default").map(kindOf)).size).toBe(kinds);
     });
-  const kindOf = ({ direction, arrives, ending }: Trial): string =>
-    [
-      direction,
-      arrives === "nothing" || arrives === "everything" ? arrives : "part",
-      ending,
-    ].join();
-  const kinds = 2 * 3 * 4;
 
-  test("has every kind of fault by default", () => {
-    expect(new Set(plan("default").map(kindOf)).size).toBe(kinds);
-  });
-
-  test("has each of them at every message at full size", () => {
-    expect(new Set(plan("full").map((each) => kindOf(each) + each.message)).size).toBe(5 * kinds);
-  });
-});
+    test("has each of them at every message at full size", () => {
+      expect(new Set(plan("full").map((each) => kindOf(each) + each.message)).size).toBe(5 * kinds);
+    });
+  },
+);
 
 describe("a write that is still open when another one is acknowledged", () => {
   function overtaken(isConditional: boolean): { state: PossibleState; first: OpenWrite } {

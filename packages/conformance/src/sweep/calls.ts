@@ -6,6 +6,7 @@ import { maxBodyBytesOf } from "../fixtures/kind-capabilities.ts";
 import { longestValue } from "../fixtures/large-manifests.ts";
 import { snapshotEntry } from "../fixtures/snapshot-entry.ts";
 import { mapConcurrently } from "../runner/map-concurrently.ts";
+import { settleWithin, timedOut } from "../runner/timing/deadline.ts";
 import type { Value, Values } from "./possible-state.ts";
 import type { TrackedStore } from "./tracked-store.ts";
 
@@ -41,6 +42,8 @@ const manyResources = 110;
 
 /** For writes that each take a request of their own. */
 const severalResources = 6;
+
+const blockedWriteMs = 2_000;
 
 /** The open that creates the store. Each trial needs a store of its own. */
 export const firstOpen: Call = {
@@ -211,9 +214,12 @@ async function writeBacklog(store: TrackedStore, size: Size): Promise<void> {
 async function writeAsOther(store: TrackedStore, size: Size, count: number): Promise<void> {
   await store.witness();
   const longest = valueLength(store, size, Math.min(count / 3, 20));
-  await mapConcurrently(numbered("missed", count), 8, (name, index) =>
-    store.writeAsOther(name, [longest, 0, longest >> 2][index % 3]),
-  );
+  await mapConcurrently(numbered("missed", count), 8, async (name, index) => {
+    const writing = store.writeAsOther(name, [longest, 0, longest >> 2][index % 3]);
+    // The paused handle may hold a lock. Only CONC-016 asks that others can write then.
+    if ((await settleWithin(writing, blockedWriteMs)) === timedOut) await store.relay?.release();
+    await writing;
+  });
 }
 
 function listAgain(store: TrackedStore): Promise<unknown> {

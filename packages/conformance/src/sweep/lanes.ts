@@ -1,5 +1,7 @@
 /** Runs the jobs of a check side by side, each in stores of its own. */
 
+import { isOutage } from "../checkers/assertions.ts";
+import { isLocked, retryUntilRecovered } from "../checkers/outages.ts";
 import type { CheckContext, Instance } from "../runner/check-context.ts";
 import { currentScope } from "../runner/leaks/requirement-scope.ts";
 import { mapConcurrently } from "../runner/map-concurrently.ts";
@@ -39,6 +41,12 @@ export async function inLanes<Job>(
   if (failures.length > 0) throw failures[0];
 }
 
+/** Another lane may be stalling a transaction that has a lock on all stores. */
+function despiteOtherLanes<T>(call: () => Promise<T>): Promise<T> {
+  const mayPass = (error: unknown): boolean => isOutage(error) || isLocked(error);
+  return retryUntilRecovered("a store could not be opened or removed", call, mayPass);
+}
+
 function laneOf(lanes: Lanes, seed: number): Lane {
   const { context } = lanes;
   const openInstance = (how?: "unopened"): Promise<Instance> =>
@@ -52,10 +60,10 @@ function laneOf(lanes: Lanes, seed: number): Lane {
       return lanes.isStopped;
     },
     async withStore(action, how) {
-      const store = new TrackedStore(await openInstance(how), lanes, seed);
+      const store = new TrackedStore(await despiteOtherLanes(() => openInstance(how)), lanes, seed);
       try {
         const result = await action(store);
-        await store.instance.discard();
+        await despiteOtherLanes(() => store.instance.discard());
         return result;
       } catch (error) {
         // The trace shows the store that was active last, which may be another lane's.

@@ -2,6 +2,8 @@
 
 import type { CheckContext } from "../runner/check-context.ts";
 import { isQuickMode } from "../runner/check-settings.ts";
+import { unblockedNow } from "../runner/timing/blocked-time.ts";
+import { recoveryTimeoutMs } from "../runner/timing/result-timeout.ts";
 import { notApplicable } from "../scenarios/not-applicable.ts";
 import { Random } from "../scenarios/random.ts";
 import { type Call, firstOpen, repeatsWrites, type Size } from "./calls.ts";
@@ -105,7 +107,13 @@ export async function wearOut(
         if (lane.isStopped || store.backend !== handle) break;
         if ((await runTrial(store, trial)).hasStruck) faults++;
         store.situation = `after ${faults} faults on one handle, the last ${store.situation}`;
+        const started = unblockedNow();
         await store.recover();
+        // A back-off or a circuit breaker may grow until it exceeds the time limit.
+        if (unblockedNow() - started > recoveryTimeoutMs() / 4) {
+          context.note?.(`stopped after ${faults} faults, because recovery had become slow`);
+          break;
+        }
         // A subject's `disconnect` may have missed the connection so far.
         if (faults >= faultsThatProveReconnecting && store.relay && store.backend === handle)
           store.mustReconnect = true;
