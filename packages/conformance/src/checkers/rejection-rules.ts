@@ -19,6 +19,8 @@ export function requirementToReject(
 ): string | undefined {
   const call = callBehind(promise);
   if (call === undefined || call.name === "restore") return undefined;
+  // A `get` that finds too much says more about the write before it.
+  if (code === "not_found" && call.name === "get" && !call.isRejected) return "CORE-080";
   if (code !== "conflict") return byCode[code];
   if (call.name === "delete") return "CORE-082";
   const options = call.args[2] as WriteOptions | undefined;

@@ -1,6 +1,6 @@
 /** Groups failures by the requirement that they violate, so that one bug is reported once. */
 
-import { foundations } from "../requirements/foundations.ts";
+import { foundations, specialCases } from "../requirements/foundations.ts";
 import { requirements } from "../requirements/index.ts";
 import { decides } from "./provisional.ts";
 import type { RequirementReport, SelectedRequirement } from "./report.ts";
@@ -14,17 +14,24 @@ export interface FailureGroup {
   readonly others: readonly RequirementReport[];
 }
 
+/** A failure in so few checks is probably caused by what they test. */
+const fewChecks = 3;
+
 /** The heading of a group without a headline. */
 export const noHeadline: string = "A failure outside what the checks are about";
 
-/** Groups the failed results. Those that affect the verdict come first, then the shortest. */
+/** Groups the failed results. Those that affect the verdict come first, then the clearest. */
 export function groupFailures(results: readonly RequirementReport[]): FailureGroup[] {
   const failed = results
     .filter(({ status }) => status === "failed")
     .toSorted((a, b) => Number(decides(b)) - Number(decides(a)) || lengthOf(a) - lengthOf(b));
   // A failure that affects the verdict is never filed with one that does not.
   const groups = Map.groupBy(failed, (each) => `${decides(each)} ${causeOf(each, results)}`);
-  return [...groups.values()].map((members) => groupOf(members, results));
+  return [...groups.values()]
+    .map((members) => groupOf(members, results))
+    .toSorted(
+      (a, b) => Number(decides(b.first)) - Number(decides(a.first)) || doubtOf(a) - doubtOf(b),
+    );
 }
 
 /** A key that is equal for failures with the same cause, given the run's other results. */
@@ -67,16 +74,36 @@ function groupOf(
     first,
     others: members.filter((each) => each !== first),
   });
-  if (isSideEffect(shortest)) return ledBy(shortest, members.length === 1 ? shortest : undefined);
-  const { violates } = rootOf(shortest, results);
+  if (isSideEffect(shortest))
+    return ledBy(shortest, members.length <= fewChecks ? shortest : undefined);
+  const [violates] = members.flatMap((each) => {
+    const root = rootOf(each, results);
+    return root.violates ?? (root === each ? [] : root.id);
+  });
   const violated = decides(shortest) ? requirements.find(({ id }) => id === violates) : undefined;
   const holdsOtherwise = results.some(({ id, status }) => id === violates && status === "passed");
   if (violated !== undefined && !holdsOtherwise && !violated.isBroad)
     return ledBy(shortest, violated);
   // The rule holds in its own check, so the bug lies in what these checks add, such as a crash.
   const reached = members.filter(({ inSetUp }) => inSetUp !== true);
-  const specific = reached.find((each) => !isStress(each)) ?? reached[0];
+  const specific =
+    reached.find(isSpecialCase) ?? reached.find((each) => !isStress(each)) ?? reached[0];
   return ledBy(specific ?? shortest, specific ?? violated);
+}
+
+/** How indirect the evidence for a group's headline is. */
+function doubtOf({ headline, first, others }: FailureGroup): number {
+  const own = [first, ...others].find(({ id }) => id === headline?.id);
+  if (own === undefined) return 1;
+  if (isStress(own)) return 2;
+  // An assertion that names no requirement is the check's own, unless many checks share it.
+  const isDirect = own.violates === undefined ? others.length < fewChecks : own.violates === own.id;
+  if (isDirect || others.some(({ violates }) => violates === own.id)) return 0;
+  return isSpecialCase(own) ? 0 : 1;
+}
+
+function isSpecialCase({ id, violates = "" }: RequirementReport): boolean {
+  return specialCases[violates]?.includes(id) === true;
 }
 
 function isStress({ id }: RequirementReport): boolean {

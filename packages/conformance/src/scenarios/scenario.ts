@@ -424,7 +424,7 @@ export class Scenario implements WatchHost {
         `${what} (CORE-040): operation: expected "${expected}", got ${show(operation)}; ${reason}`,
       );
     }
-    assertReference(ref, entry.ref, what);
+    enforcing("CORE-040", () => assertReference(ref, entry.ref, what));
     if (isSame) this.model.learn(key, present as Present, revision, what);
     else this.model.write(key, entry, { revision, by });
   }

@@ -67,7 +67,9 @@ export async function verifyGet(
       "unsupported_format",
     ]);
   } else {
-    const read = await scenario.awaitCall(`${what} (the resource should exist)`, call);
+    const read = await enforcing("CORE-051", () =>
+      scenario.awaitCall(`${what} (the resource should exist)`, call),
+    );
     assertShowsVersion(scenario, present.entry, format, read, what);
     model.learn(referenceKey(ref), present, read.revision, what);
     scenario.overwriteBody(read);

@@ -70,7 +70,8 @@ export class CallLog {
         const call = (...args: unknown[]): unknown => {
           const invoke = (): unknown => Reflect.apply(own, backend, args);
           const tracked = verb === undefined ? invoke : () => this.#note(verb, args, invoke);
-          if (opening === undefined) return tracked();
+          const isPrivateHook = typeof key === "symbol" && key !== Symbol.asyncDispose;
+          if (opening === undefined || isPrivateHook) return tracked();
           const name = key === Symbol.asyncDispose ? "asyncDispose" : String(key);
           const { store, entry } = opening;
           if (verb === "close") store.judge.inspect(backend);

@@ -1,13 +1,14 @@
 /** Steps that look past a handle's cache, at what its driver has stored. */
 
 import type { ResourceRef } from "@engenho/sdk";
-import { assertBytes, fail } from "../../checkers/assertions.ts";
+import { assertBytes, violate } from "../../checkers/assertions.ts";
 import { keepsBytes } from "../../fixtures/kind-capabilities.ts";
 import { refOf } from "../model.ts";
 import { describeReference } from "../references.ts";
 import { runStep, type Step, step } from "../step.ts";
 import { reopenAndVerify } from "./crashes.ts";
 import { isShared, verifyAllHandles } from "./other-clients.ts";
+import { enforcing } from "../../runner/results/violations.ts";
 
 /**
  * The key of the SDK's hook. It is a registered symbol, so it also works if the subject uses
@@ -59,16 +60,20 @@ export function auditDriver(): Step {
     for (const { ref, cached, stored } of results) {
       const name = describeReference(ref);
       if (cached === undefined) {
-        if (stored !== undefined) fail(`${name} was removed, but the driver still returns it`);
+        if (stored !== undefined)
+          violate("CORE-107", `${name} was removed, but the driver still returns it`);
       } else if (stored === undefined) {
-        fail(
+        violate(
+          "CORE-107",
           `${name} was acknowledged, but the driver does not return it: only the SDK's cache has it`,
         );
       } else if (keepsBytes(capabilities, ref.kind)) {
-        assertBytes(
-          stored,
-          cached,
-          `${name} as the driver returns it, compared with the last acknowledged write`,
+        enforcing("CORE-107", () =>
+          assertBytes(
+            stored,
+            cached,
+            `${name} as the driver returns it, compared with the last acknowledged write`,
+          ),
         );
       }
     }
