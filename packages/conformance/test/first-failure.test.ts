@@ -119,3 +119,12 @@ test("the badge of a quick run says so", async () => {
     color: "yellow",
   });
 });
+
+test("a known failure does not cover another verb's error from the same line", async () => {
+  const failing = (verb: "delete" | "snapshot") => (): never => {
+    throw new BackendError("unavailable", "broken", { verb });
+  };
+  const suite = [requirement("T-1", failing("delete")), requirement("T-2", failing("snapshot"))];
+  const report = await runAll(suite, fakeSubject({ knownFailures: { "T-1": "accepted" } }));
+  expect(report.requirements.map(({ status }) => status)).toEqual(["known-failure", "failed"]);
+});

@@ -18,7 +18,7 @@ import {
 import { causeChain } from "../runner/results/error-line.ts";
 import { currentScope } from "../runner/leaks/requirement-scope.ts";
 import { isSkip } from "../runner/results/skip-signal.ts";
-import { enforcing } from "../runner/results/violations.ts";
+import { attribute } from "../runner/results/violations.ts";
 import { requirementToReject } from "./rejection-rules.ts";
 
 /** Fails the check. `cause` is the error from the backend, if one caused the failure. */
@@ -30,7 +30,11 @@ export function fail(message: string, cause?: unknown): never {
 
 /** Fails the check for a violation of this requirement, which need not be the one it tests. */
 export function violate(id: string | undefined, message: string, cause?: unknown): never {
-  return enforcing(id, () => fail(message, cause));
+  try {
+    fail(message, cause);
+  } catch (error) {
+    throw attribute(error, id);
+  }
 }
 
 /** Whether a failure is, or was caused by, a backend's `unavailable` or `timeout` error. */

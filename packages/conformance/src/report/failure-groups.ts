@@ -59,7 +59,7 @@ function rootOf(
 }
 
 /** The requirements whose bug would explain this failure, the most basic first. */
-export function suspectsOf(result: RequirementReport): readonly string[] {
+function suspectsOf(result: RequirementReport): readonly string[] {
   const { id, violates = id } = result;
   return hasWrongAnswer(result) ? [...(foundations[violates] ?? []), violates] : [];
 }
@@ -96,6 +96,7 @@ function doubtOf({ headline, first, others }: FailureGroup): number {
   const own = [first, ...others].find(({ id }) => id === headline?.id);
   if (own === undefined) return 1;
   if (isStress(own)) return 2;
+  if (!hasWrongAnswer(own)) return 0;
   // An assertion that names no requirement is the check's own, unless many checks share it.
   const isDirect = own.violates === undefined ? others.length < fewChecks : own.violates === own.id;
   if (isDirect || others.some(({ violates }) => violates === own.id)) return 0;

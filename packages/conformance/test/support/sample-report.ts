@@ -91,9 +91,9 @@ function result(
 
 function reported(
   status: RequirementStatus,
-): Pick<RequirementReport, "status" | "message" | "reason" | "seed"> {
+): Pick<RequirementReport, "status" | "message" | "reason" | "seed" | "origin"> {
   if (status === "passed") return { status };
   if (status === "skipped") return { status, message: "the subject has no crash()" };
-  if (status === "failed") return { status, message, seed: 1290887 };
+  if (status === "failed") return { status, message, seed: 1290887, origin: "one assertion" };
   return { status, message, seed: 1290887, reason: "sorts by UTF-16, fixed in 2.0" };
 }

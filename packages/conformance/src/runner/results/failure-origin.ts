@@ -13,20 +13,26 @@ const faultCodes: ReadonlySet<ErrorCode> = new Set([
   "permission_denied",
 ]);
 
+/** Frames that all assertions share. They go by name, because the published files are bundled. */
+const helperFrame =
+  /^ +at (?:async )?(?:fail|violate|enforcing|hitLimit|settleUnlessIdle|with\w+Timeout|assert(?:Equal|Bytes|SameEnvelope|Reference|Rejects|Resolves)?)(?:\$?\d+)? /;
+
 /** Whether a failure is due to such a fault, and not to a wrong answer. */
 export function isFault(error: unknown): boolean {
   return causeChain(error).some((each) => BackendError.is(each) && faultCodes.has(each.code));
 }
 
-/** The code and place of the innermost error, such as `internal at driver.ts:12:5`. */
+/** The code and place of the innermost error, such as `internal of get at driver.ts:12:5`. */
 export function originOf(error: unknown): string | undefined {
   const chain = causeChain(error);
   const root = chain.at(-1);
   const frames = String(root?.stack).matchAll(/^ +at (?!.*\bnode:).*?([^/\\]+:\d+:\d+)\)?$/gm);
   const places = [...frames]
-    .map(([, place = ""]) => place)
-    .filter((place) => !/^(?:assertions|violations|deadline|result-timeout)\./.test(place));
-  const code = chain.find((each) => BackendError.is(each))?.code;
+    .filter(([frame]) => !helperFrame.test(frame))
+    .map(([, place]) => place);
+  // A client throws all of a server's errors from one line, so the place alone says too little.
+  const rejection = chain.find((each) => BackendError.is(each));
+  const code = rejection && `${rejection.code} of ${rejection.verb ?? "a call"}`;
   if (places.length === 0) return code;
   // An assertion is often in a helper, whose caller decides what it means.
   const depth = root instanceof AssertionError ? 2 : 1;

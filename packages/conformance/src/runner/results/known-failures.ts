@@ -1,6 +1,6 @@
 /** Applies a list of accepted bugs to the results of a run. */
 
-import { causeOf, suspectsOf } from "../../report/failure-groups.ts";
+import { causeOf } from "../../report/failure-groups.ts";
 import { decides } from "../../report/provisional.ts";
 import type { RequirementReport } from "../../report/report.ts";
 import type { Subject } from "../subject/subject.ts";
@@ -40,7 +40,9 @@ function covers(
 ): boolean {
   const listed = results.find((each) => each.id === id);
   // Its own check is not selected, or has not finished.
-  if (listed === undefined || listed.notRun === true) return suspectsOf(failure).includes(id);
+  if (listed === undefined || listed.notRun === true) return failure.violates === id;
   if (listed.status !== "failed" || (decides(failure) && !decides(listed))) return false;
+  // Two hangs, for example, have nothing but their kind to show that they are one bug.
+  if (failure.origin === failure.failureKind) return false;
   return causeOf(listed, results) === causeOf(failure, results);
 }
