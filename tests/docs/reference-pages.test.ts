@@ -71,7 +71,9 @@ test("the SDK's names are grouped by task, and its internal names are left out",
     "Low level",
     "nextTurn",
   ];
-  const index = page.slice(page.indexOf("tsd-member-group"));
+  // A summary may mention a name of another group.
+  const summaries = /<dd class="tsd-member-summary.*?<\/dd>/gs;
+  const index = page.slice(page.indexOf("tsd-member-group")).replaceAll(summaries, "");
   const places = inOrder.map((text) => index.replaceAll("<wbr/>", "").indexOf(`>${text}<`));
   expect(places).not.toContain(-1);
   expect(places).toEqual(places.toSorted((a, b) => a - b));
