@@ -107,6 +107,7 @@ test("apply warns of plain text among ciphertext, and delete removes ciphertext"
   expect((await apply(configMap("a"), address)).stderr).toBe("");
   const deleted = await engenho("delete", "secret", "old", "-n", "shop", "-s", address);
   expect(deleted).toMatchObject({ status: 0, stdout: "secret/old deleted" });
+  expect(deleted.stderr).toContain("finalizers are ignored");
   expect((await apply(object("Secret", { name: "b" }), address)).stderr).toBe("");
 });
 

@@ -76,3 +76,15 @@ test("an encrypted object is deleted only by a request that need not read it", a
   await send("DELETE", configMaps);
   expect(await namesOf(store, "ConfigMap")).toEqual([]);
 });
+
+test("a Namespace that is stored as protobuf goes only after its objects", async () => {
+  const { store, send } = await serve();
+  const ref = { kind: "Namespace", name: "shop" };
+  await store.apply("native", encodeEnvelope({ ref, payload: Buffer.from("k8s\0") }));
+  await putEncrypted(store, "Secret", "shop", "inside");
+  await putMap(store, "held", { namespace: "shop", finalizers: ["example.com/hold"] });
+  expect((await send("DELETE", "/api/v1/namespaces/shop")).status).toBe(409);
+  await store.delete({ kind: "ConfigMap", namespace: "shop", name: "held" });
+  expect((await send("DELETE", "/api/v1/namespaces/shop")).status).toBe(200);
+  expect(store.resourceCount()).toBe(0);
+});

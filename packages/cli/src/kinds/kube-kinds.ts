@@ -87,9 +87,7 @@ function kubeKind(
   const read = async (query: Query, request?: typeof asTable): Promise<string> => {
     const path = pathOf(query);
     const reply = checked(await api.send(path, request), path);
-    for (const warning of warningsOf(reply))
-      if (warning.startsWith(unreadableCode))
-        query.onUnreadable?.(warning.slice(unreadableCode.length));
+    reportUnreadable(reply, query);
     return reply.text;
   };
   return {
@@ -134,9 +132,14 @@ function kubeKind(
     async delete(query) {
       const isImmediate = skipsGracePeriod?.(query.namespace ?? defaultNamespace) === true;
       const path = pathOf(query, isImmediate ? { gracePeriodSeconds: "0" } : {});
-      await requestJson(api, path, { method: "DELETE" });
+      reportUnreadable(checked(await api.send(path, { method: "DELETE" }), path), query);
     },
   };
+}
+
+function reportUnreadable(reply: KubeReply, { onUnreadable }: Query): void {
+  for (const warning of warningsOf(reply))
+    if (warning.startsWith(unreadableCode)) onUnreadable?.(warning.slice(unreadableCode.length));
 }
 
 /** An apply replaces an entry that cannot be read. */

@@ -1,6 +1,7 @@
 /** Handles DELETE of one object or of a collection. */
 
 import type { CachedObject, ObjectKey } from "../cache/cached-object.ts";
+import type { UnreadableEntry } from "../cache/unreadable-entries.ts";
 import { apiVersionOf, isBuiltIn, type Kind } from "../kinds/kind.ts";
 import { damageOf } from "../resources/damage.ts";
 import { deleteObject } from "../resources/delete-object.ts";
@@ -10,6 +11,7 @@ import {
   type DeleteResult,
 } from "../resources/delete-request.ts";
 import { dependentsOf, removeOwner } from "../resources/dependents.ts";
+import { hasContents } from "../resources/finalizers.ts";
 import { deleteManaged } from "../resources/managed-objects.ts";
 import { removeUnreadable } from "../resources/persist.ts";
 import { readObject } from "../resources/read-object.ts";
@@ -93,19 +95,24 @@ export async function handleDelete(
     const isSelective = ["labelSelector", "fieldSelector", "limit", "continue"].some((parameter) =>
       request.query.get(parameter),
     );
-    if (!isSelective && !options.isDryRun && !hasPreconditions(options)) {
+    if (!isSelective && !hasContents(kind) && !options.isDryRun && !hasPreconditions(options)) {
       for (const entry of cache.unreadable.objects(namespace))
         await removeUnreadable(context.store, kind, entry);
     }
     const items = objects.map((object) => shownObject(kind, object));
     return jsonResponse(200, renderList(rendering, items, metadata));
   }
-  const { isGone, object } = await deleteByName(context, kind, { namespace, name }, options);
+  const { isGone, object, warnings } = await deleteByName(
+    context,
+    kind,
+    { namespace, name },
+    options,
+  );
   if (!isGone || (kind.custom === undefined && returnedWhenDeleted.has(kind.kind))) {
-    return jsonResponse(200, renderObject(rendering, object));
+    return jsonResponse(200, renderObject(rendering, object), warnings);
   }
   const details = { ...detailsOf(kind, name), uid: textAt(object, "metadata", "uid") };
-  return jsonResponse(200, { ...successStatus, details });
+  return jsonResponse(200, { ...successStatus, details }, warnings);
 }
 
 /** @throws ApiError @throws BackendError */
@@ -114,7 +121,11 @@ export async function deleteByName(
   kind: Kind,
   key: ObjectKey,
   options: RequestedDeletion,
-): Promise<{ readonly isGone: boolean; readonly object: JsonObject }> {
+): Promise<{
+  readonly isGone: boolean;
+  readonly object: JsonObject;
+  readonly warnings?: readonly string[];
+}> {
   const { store } = context;
   const metadata = { name: key.name, namespace: key.namespace };
   const identity = { apiVersion: apiVersionOf(kind), kind: kind.kind, metadata };
@@ -133,12 +144,35 @@ export async function deleteByName(
         key.name,
         "it is stored as protobuf or encrypted, so preconditions cannot be checked",
       );
-    if (!options.isDryRun) await removeUnreadable(store, kind, entry);
-    return { isGone: true, object: identity };
+    if (!options.isDryRun) await deleteUnreadable(context, kind, entry);
+    return { isGone: true, object: identity, warnings: [unreadableWarning(kind, key.name)] };
   }
   const { isGone, object } = await deleteFound(context, kind, found, options);
   if (object === undefined) throw notFound(kind, key.name);
   return { isGone, object };
+}
+
+/** Such a Namespace cannot be marked as terminating, so it is emptied within the request. */
+async function deleteUnreadable(
+  { store, cleaner }: ApiContext,
+  kind: Kind,
+  entry: UnreadableEntry,
+): Promise<void> {
+  const { name } = entry.ref;
+  const isUnchanged = async (): Promise<boolean> =>
+    (await store.catchUp(kind)).unreadable.objects(undefined, name)[0]?.revision === entry.revision;
+  if (isBuiltIn(kind, "Namespace") && !(await cleaner.emptyNamespace(name, isUnchanged)))
+    throw conflict(
+      kind,
+      name,
+      "some of its objects are still terminating; delete it again once they are gone",
+    );
+  await removeUnreadable(store, kind, entry);
+}
+
+function unreadableWarning(kind: Kind, name: string): string {
+  const contents = isBuiltIn(kind, "CustomResourceDefinition") ? ", and its objects stay" : "";
+  return `[unsupported_format] ${kind.plural} "${name}" is stored as protobuf or encrypted, so any finalizers are ignored${contents}`;
 }
 
 function hasPreconditions({ preconditions = {} }: DeleteOptions): boolean {

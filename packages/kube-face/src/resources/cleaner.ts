@@ -206,10 +206,15 @@ export class Cleaner {
       if (declared === undefined || (await this.#hasOtherDefinition(declared))) return true;
       return this.#deleteAll(declared, undefined, isWanted);
     }
+    return this.emptyNamespace(container.name, isWanted);
+  }
+
+  /** Deletes the objects in a namespace while `isWanted`. Resolves to true if none is left. */
+  async emptyNamespace(name: string, isWanted: () => Promise<boolean>): Promise<boolean> {
     let isEmpty = true;
     for (const contained of await this.#store.kindsInUse()) {
       if (!contained.isNamespaced) continue;
-      if (!(await this.#deleteAll(contained, container.name, isWanted))) isEmpty = false;
+      if (!(await this.#deleteAll(contained, name, isWanted))) isEmpty = false;
     }
     return isEmpty;
   }

@@ -13,6 +13,9 @@ import type { Requests } from "./requests.ts";
  */
 const commitsPerCheck = 32;
 
+/** How often to check whether another handle has made up for a failed clean-up. */
+const recheckMs = 300_000;
+
 const consequence = "the store keeps growing, and deleted data stays in it";
 
 /** Creates a checkpoint, which allows the removal of the commits up to `floor`. */
@@ -34,6 +37,9 @@ export class Checkpoints {
   #lastError: string | null = null;
   /** How many clean-ups of any handle had left their objects behind at the last whole list. */
   #unfinished = 0;
+  #surveyedAt = 0;
+  /** The position of this handle's last checkpoint, whether or not it was written. */
+  #attempted = 0;
   #running: Promise<void> | undefined;
   /** A commit that was made during the running clean-up, and may need another. */
   #deferred: (() => void) | undefined;
@@ -56,6 +62,21 @@ export class Checkpoints {
   /** Takes note of a list of all objects. */
   survey(listing: Listing): void {
     this.#unfinished = listing.unfinishedCleanUps();
+    this.#surveyedAt = this.#requests.now();
+    const hasNewer = (listing.checkpoint?.position ?? 0) > this.#attempted;
+    if (hasNewer && this.#unfinished === 0) this.#lastError = null;
+  }
+
+  /** Lists all objects again in the background, if the diagnostics may be out of date. */
+  recheck(): void {
+    if (this.#lastError === null && this.#unfinished === 0) return;
+    if (this.#running !== undefined || this.#requests.now() - this.#surveyedAt < recheckMs) return;
+    this.#surveyedAt = this.#requests.now();
+    // The poll reports an outage.
+    this.#listAll().then(
+      (listing) => this.survey(listing),
+      () => {},
+    );
   }
 
   diagnostics(): Readonly<Record<string, unknown>> {
@@ -149,6 +170,7 @@ export class Checkpoints {
   async #write(checkpoint: StoredRecord, floor: number): Promise<void> {
     // A rollback meanwhile replaces the cost, and this position means nothing to the new one.
     const cost = this.#cost;
+    this.#attempted = checkpoint.position;
     await writeCheckpoint(this.#requests, checkpoint, floor);
     cost.noteCheckpoint(checkpoint.position);
   }

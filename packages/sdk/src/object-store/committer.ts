@@ -99,7 +99,7 @@ export class Committer {
   async #commitSome(): Promise<void> {
     const { replica, clock, onCommitted } = this.#parts;
     const id = newId();
-    if (replica.quietMs > trustedMs) await replica.verify();
+    if (replica.hasFailed || replica.quietMs > trustedMs) await replica.verify();
     if (replica.hasFailed) await replica.catchUp();
     for (let losses = 0; losses < maxLosses; losses++) {
       await this.#turns.wait();

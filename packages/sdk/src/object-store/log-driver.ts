@@ -133,7 +133,7 @@ export class LogDriver implements Driver {
   }
 
   async sync(): Promise<Position> {
-    await this.#replica.catchUp();
+    await this.#replica.refresh();
     this.#refuseAfterRollback();
     return this.#position;
   }
@@ -177,7 +177,8 @@ export class LogDriver implements Driver {
     const isIdle = slowsDown && !this.#replica.hasFailed && this.#replica.quietMs > idleAfterMs;
     if (isIdle && clock.now() - this.#polledAt < idlePollMs) return;
     this.#polledAt = clock.now();
-    await this.#replica.catchUp();
+    await this.#replica.refresh();
+    this.#checkpoints.recheck();
   }
 
   get #position(): Position {

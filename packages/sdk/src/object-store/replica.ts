@@ -38,6 +38,13 @@ const nothing: Fetched = { commits: [] };
 const commitsPerRound = 256;
 const parallelReads = 16;
 
+/**
+ * A quiet handle verifies its last commit this often, in milliseconds. It waits longer after a
+ * large one, to keep its downloads below 1 kB per second.
+ */
+const verifyMs = 10_000;
+const verifiedBytesPerMs = 1;
+
 /** How often one catch-up starts again from a checkpoint before it gives up. */
 const maxRestarts = 16;
 
@@ -58,6 +65,9 @@ export class Replica {
   /** Whether no reader has seen the state yet, so that it may skip to the newest checkpoint. */
   #isFresh = true;
   #changedAt: number;
+  #verifyAt = 0;
+  /** The newest checkpoint in the last list. */
+  #checkpoint: CheckpointKey | undefined;
   #running: Promise<void> = Promise.resolve();
 
   constructor(requests: Requests, observer?: ReplicaObserver) {
@@ -71,6 +81,13 @@ export class Replica {
     return this.#requests.now() - this.#changedAt;
   }
 
+  /** Like `catchUp`, but also verifies the state after a failure, and now and then without one. */
+  async refresh(): Promise<void> {
+    const isDue = this.quietMs >= verifyMs && this.#requests.now() >= this.#verifyAt;
+    if (this.hasFailed || isDue) await this.verify();
+    await this.catchUp();
+  }
+
   /**
    * Starts again if another commit has the state's position. A list cannot show that the store was
    * replaced by one of the same length.
@@ -79,6 +96,10 @@ export class Replica {
     const { state } = this;
     const { position, id } = state;
     if (position === 0) return;
+    // After a purge, only the checkpoint is left.
+    if (this.#checkpoint?.floor === position && this.#checkpoint.position === position) {
+      if ((await this.#readHead(this.#checkpoint.key))?.history.at(-1) === id) return;
+    }
     const commit = await this.#readHead(commitKey(position));
     if (commit?.id === id) return;
     const { checkpoint, floor } = new Listing(await this.#requests.list(prefixOf(position)));
@@ -93,7 +114,12 @@ export class Replica {
 
   /** Reads a record without its parts. Damage is left to the readers that need the record. */
   async #readHead(key: string): Promise<StoredObject | undefined> {
-    const bytes = await this.#requests.get(key);
+    const bytes = await this.#requests.get(key).catch((error: unknown) => {
+      this.hasFailed = true;
+      throw error;
+    });
+    this.#verifyAt =
+      this.#requests.now() + Math.max(verifyMs, (bytes?.length ?? 0) / verifiedBytesPerMs);
     try {
       return bytes && decodeObject(key, bytes);
     } catch (error) {
@@ -174,6 +200,7 @@ export class Replica {
       throw new BackendError("unavailable", reason);
     }
     if (position === 0) this.#observer?.listedAll(listing);
+    this.#checkpoint = listing.checkpoint;
     this.waiting = listing.waiting;
     return listing;
   }

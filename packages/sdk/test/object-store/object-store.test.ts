@@ -75,7 +75,7 @@ describe("opening", () => {
   });
 });
 
-test("a write costs two requests, a read one, and an idle minute sixty", async () => {
+test("a write costs two requests, a read one, and an idle minute sixty-six", async () => {
   const clock = new ManualClock();
   await using store = await bucket.open(undefined, { clock, pollMs: 1_000 });
   const requestsOf = async (action: Promise<unknown>): Promise<string[]> => {
@@ -87,7 +87,8 @@ test("a write costs two requests, a read one, and an idle minute sixty", async (
   expect(await requestsOf(store.apply("native", body("a")))).toEqual(["create", "list"]);
   expect(await requestsOf(store.get(ref("a"), "native"))).toEqual(["list"]);
   await using _ = await store.watch("Job", undefined, "native");
-  expect(await requestsOf(clock.move(60_000))).toEqual(Array(60).fill("list"));
+  const idle = await requestsOf(clock.move(60_000));
+  expect(idle.sort()).toEqual([...Array(6).fill("get"), ...Array(60).fill("list")]);
 });
 
 test("concurrent writes share a commit, and one conflict does not affect the others", async () => {

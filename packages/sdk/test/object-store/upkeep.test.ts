@@ -107,7 +107,7 @@ test("by default an idle handle polls six times a minute, until it sees a write"
   await clock.move(70_000);
   bucket.requests.length = 0;
   await clock.move(60_000);
-  expect(bucket.requests).toHaveLength(6);
+  expect(bucket.requests.filter(({ method }) => method === "list")).toHaveLength(6);
   await other.apply("native", body("a"));
   await clock.move(10_000);
   await other.apply("native", body("b"));
@@ -120,7 +120,7 @@ test("a failing clean-up shows in a server's log and to new readers, until one s
     await using reader = await bucket.open(undefined, { readOnly: true });
     return reader.diagnostics()["problems"];
   };
-  await using store = await bucket.open(withoutDeletes);
+  await using store = await bucket.open(withoutDeletes, { clock, pollMs: 60_000 });
   const lines: string[] = [];
   const monitor = new Monitor(store, { log: (line) => void lines.push(line) }, clock);
   await commit(store, 800);
@@ -132,6 +132,8 @@ test("a failing clean-up shows in a server's log and to new readers, until one s
 
   await using allowed = await bucket.open();
   await commit(allowed, 256);
+  await clock.move(400_000);
+  expect(store.diagnostics()["problems"]).toBeUndefined();
   expect([allowed.diagnostics()["problems"], await problemsAtOpen()]).toEqual([
     undefined,
     undefined,
@@ -241,6 +243,35 @@ describe("a store that is emptied, and filled again to the same position", () =>
     await refill();
     await clock.move(10_000);
     expect(await namesIn(store)).toEqual(["new"]);
+  });
+
+  test("is loaded again by a handle that only polls", async () => {
+    await using store = await bucket.open(undefined, { clock, pollMs: 1_000 });
+    await store.apply("native", body("old"));
+    bucket.objects.clear();
+    await refill();
+    await clock.move(12_000);
+    expect(await namesIn(store)).toEqual(["new"]);
+  });
+
+  test("survives a write right after an outage", async () => {
+    let isDown = false;
+    await using store = await bucket.open(
+      async (_, send) => {
+        if (isDown) throw new BackendError("unavailable", "failing over", { retryable: false });
+        return send();
+      },
+      { clock },
+    );
+    await store.apply("native", body("old"));
+    isDown = true;
+    await failure(namesIn(store));
+    bucket.objects.clear();
+    await refill();
+    isDown = false;
+    await Promise.allSettled([store.apply("native", body("late")), clock.move(1_000)]);
+    await using other = await bucket.open();
+    expect(await namesIn(other)).toContain("new");
   });
 
   test.for(["write", "purge"])("survives the next %s of a handle that did not", async (step) => {
