@@ -165,10 +165,26 @@ export const catchUp: Call = {
   },
 };
 
+/** A correct read waits or rejects for this long. No verdict depends on the length. */
+const blockedReadMs = 400;
+
 export const reconnect: Call = {
   text: "a list that must reconnect",
   type: "read",
   sizes: bothSizes,
+  // In the trials, the missed changes may arrive before the read fails. Here they cannot.
+  async fill(store, size) {
+    if (size === "large") return;
+    await store.witness();
+    store.instance.recordFault?.("all connections are cut and refused");
+    store.relay?.block();
+    await writeBacklog(store, size);
+    store.situation = "the handle missed writes while it could not connect";
+    const listing = listAgain(store);
+    await settleWithin(Promise.allSettled([listing]), blockedReadMs);
+    store.relay?.restore();
+    await listing;
+  },
   async prepare(store, size) {
     store.instance.recordFault?.("all connections are cut");
     store.relay?.cut();
