@@ -7,6 +7,9 @@ export function isWildcardHost(host: string): boolean {
 
 /** Whether the text is `scheme://host:port`, with a host that clients can connect to. */
 export function isServerUrl(text: string, scheme: "http" | "https"): boolean {
-  const [, found, host = ""] = /^(\w+):\/\/([^\s/?#@]+):[1-9]\d*$/.exec(text) ?? [];
-  return found === scheme && URL.canParse(text) && !isWildcardHost(host);
+  const prefix = `${scheme}://`;
+  const colon = text.lastIndexOf(":");
+  const host = text.slice(prefix.length, colon);
+  if (!text.startsWith(prefix) || !/^[1-9]\d*$/.test(text.slice(colon + 1))) return false;
+  return !/[\s/?#@]/.test(host) && URL.canParse(text) && !isWildcardHost(host);
 }

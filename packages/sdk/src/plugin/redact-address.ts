@@ -3,7 +3,11 @@
 const secretName = /pass|pwd|secret|token|key|auth|cred|sig/i;
 
 /** What an access token has and a user name lacks: a long run of characters, or a UUID. */
-const tokenLike = /[a-z\d]{20}|[a-f\d-]{32}/i;
+function isTokenLike(text: string): boolean {
+  const hasRun = (separator: RegExp, length: number): boolean =>
+    text.split(separator).some((run) => run.length >= length);
+  return hasRun(/[^a-zA-Z\d]/, 20) || hasRun(/[^a-fA-F\d-]/, 32);
+}
 
 /** Text with a secret cut out of it. */
 interface Split {
@@ -52,7 +56,7 @@ function withoutSecrets(text: string, address: string): string {
 }
 
 function secretsOf(address: string, credentials: string): readonly string[] {
-  const hasSecret = credentials.includes(":") || tokenLike.test(credentials);
+  const hasSecret = credentials.includes(":") || isTokenLike(credentials);
   const password = hasSecret ? credentials.slice(credentials.indexOf(":") + 1) : "";
   const values = address.split("&").map((part, index) => splitParameter(part, index)?.secret ?? "");
   const secrets = [password, ...values].filter((secret) => secret !== "");

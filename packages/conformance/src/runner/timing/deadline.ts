@@ -1,7 +1,5 @@
 /** Timeouts for promises that may never settle. */
 
-// bundle: own file, because failure-origin.ts skips its stack frames by name.
-
 import { nextTurn } from "./next-turn.ts";
 import { runOutsideScopes } from "../leaks/requirement-scope.ts";
 
@@ -45,7 +43,7 @@ export async function settleUnlessIdle<T>(
   milliseconds: number,
   scope: { readonly progress: number; readonly excused?: number } = { progress: 0 },
 ): Promise<T | typeof timedOut> {
-  let stopTicking: (() => void) | undefined;
+  let timer: NodeJS.Timeout | undefined;
   const limit = new Promise<typeof timedOut>((resolve) => {
     let seen = scope.progress;
     let idle = 0;
@@ -59,37 +57,13 @@ export async function settleUnlessIdle<T>(
       for (let turn = 0; turn < graceTurns; turn++) await nextTurn();
       if (scope.progress === progress) resolve(timedOut);
     };
-    stopTicking = startTicking(tick, milliseconds / ticksPerTimeout);
+    timer = runOutsideScopes(() => setInterval(tick, milliseconds / ticksPerTimeout));
   });
   try {
     return await Promise.race([promise, limit]);
   } finally {
-    stopTicking?.();
+    clearInterval(timer);
   }
-}
-
-/** The intervals that are still to be created. */
-const postponed = new Set<() => void>();
-const postponeMs = 10;
-let isStartDue = false;
-
-/** Starts an interval a moment late, by when most calls have settled. Returns what stops it. */
-function startTicking(tick: () => void, everyMs: number): () => void {
-  let interval: NodeJS.Timeout | undefined;
-  const start = (): void => void (interval = setInterval(tick, everyMs));
-  postponed.add(start);
-  if (!isStartDue) runOutsideScopes(() => setTimeout(startPostponed, postponeMs));
-  isStartDue = true;
-  return () => {
-    postponed.delete(start);
-    clearInterval(interval);
-  };
-}
-
-function startPostponed(): void {
-  isStartDue = false;
-  for (const start of postponed) start();
-  postponed.clear();
 }
 
 /** Minimum number of polls. A blocked event loop can use up the timeout before the first one. */
