@@ -36,6 +36,7 @@ test("lists nothing for a subject with every hook", () => {
     fail: never,
     disconnect: never,
     compact: never,
+    restart: never,
     steps: true,
     damage: { truncate: never, block: never, alter: never, outdate: never },
   };

@@ -1,5 +1,7 @@
 /** Timeouts for promises that may never settle. */
 
+// bundle: own file, because failure-origin.ts skips its stack frames by name.
+
 import { nextTurn } from "./next-turn.ts";
 import { runOutsideScopes } from "../leaks/requirement-scope.ts";
 
