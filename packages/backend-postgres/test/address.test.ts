@@ -62,7 +62,7 @@ test.each([
   expect(parse).not.toThrow("hunter2");
 });
 
-test("the key identifies the store, whoever logs in", () => {
+test("the key identifies the store, regardless of the user", () => {
   const keyOf = (address: string) => plugin.parse(address, { base: ".", environment: {} }).key;
   const key = keyOf("postgres://me:hunter2@a,b/db");
   expect(keyOf("postgresql://you@b:5432,a/db?store=default&sslmode=require")).toBe(key);

@@ -38,7 +38,7 @@ describe.skipIf(server === undefined)("on a real PostgreSQL", () => {
     return { address: `${database.address}?port=${port}&timeout=60s`, held: held.promise };
   }
 
-  test("a client that vanishes before the end of its request blocks nobody", async () => {
+  test("a client that vanishes before the end of its request blocks no writer", async () => {
     const { address, held } = await holdFirstWrite();
     const failed = put(await open(`${address}&store=vanished`), "a").catch(
       (error: unknown) => error,

@@ -140,7 +140,7 @@ test("a failing clean-up shows in a server's log and to new readers, until one s
   ]);
 });
 
-test("a request for a turn from long ago delays nobody, and is cleaned up", async () => {
+test("a request for a turn from long ago delays no writer, and is cleaned up", async () => {
   await using store = await bucket.open();
   await commit(store, 1_030);
   bucket.objects.set("waiting-0000000000000001-0123456789abcdef-500", new Uint8Array(1));
