@@ -9,7 +9,8 @@ import { runInThisContext } from "node:vm";
 import { BackendError } from "@engenho/sdk";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { assert } from "../src/checkers/assertions.ts";
-import { runSuite } from "../src/index.ts";
+import { requirements as wholeSuite, runSuite, type Subject } from "../src/index.ts";
+import { remoteSubject } from "../src/mutants/subjects/remote/subject.ts";
 import { renderMarkdown } from "../src/report/markdown.ts";
 import { fakeBackend, fakeSubject, requirement, runAll, runOne } from "./support/fake-backend.ts";
 
@@ -101,6 +102,94 @@ test("a call that times out while another check's hook blocks the process does n
   expect(requirements[0]).toMatchObject({
     status: "passed",
     notes: [expect.stringContaining("blocked the process")],
+  });
+});
+
+describe.concurrent("under network faults", () => {
+  async function resultOf(id: string, subject: Subject, thoroughSeconds?: number) {
+    const options = { ids: [id], full: false, timeoutMs: 8_000, thoroughSeconds };
+    const report = await runAll(wholeSuite, subject, {
+      ...options,
+      measureSlowness: () => undefined,
+    });
+    return report.requirements[0];
+  }
+
+  test("a client's back-off may grow with every fault", async () => {
+    const subject = remoteSubject({ hasEndpoint: true }, (inner) => {
+      let backOffMs = 10;
+      let backOff: Promise<unknown> | undefined;
+      return {
+        async commit(transaction) {
+          await backOff;
+          return await inner.commit(transaction).catch((error: unknown) => {
+            backOff = sleep((backOffMs *= 2));
+            throw error;
+          });
+        },
+      };
+    });
+    expect(await resultOf("CORE-121", subject)).toMatchObject({
+      status: "passed",
+      notes: expect.arrayContaining([expect.stringContaining("recovery had become slow")]),
+    });
+  });
+
+  test("a store may be locked for a moment while it is opened or removed", async () => {
+    const inner = remoteSubject({ hasEndpoint: true });
+    const relayed = new Set<string>();
+    const refused = new Set<string>();
+    const refuseOnce = (what: string): void => {
+      if (refused.has(what)) return;
+      refused.add(what);
+      throw new BackendError("locked", "another transaction has the table");
+    };
+    const subject: Subject = {
+      ...inner,
+      get endpoint() {
+        return inner.endpoint;
+      },
+      async open(context) {
+        if (context.endpoint !== undefined) {
+          refuseOnce("open");
+          relayed.add(context.directory);
+        }
+        return await inner.open(context);
+      },
+      async cleanup(context) {
+        if (relayed.has(context.directory)) refuseOnce("cleanup");
+        await inner.cleanup?.(context);
+      },
+    };
+    expect(await resultOf("CONC-014", subject, 1)).toMatchObject({ status: "passed" });
+    expect(refused).toEqual(new Set(["open", "cleanup"]));
+  });
+
+  test("a handle that the suite holds back may hold a lock that others wait for", async () => {
+    const holders = new Map<string, () => Promise<unknown>>();
+    const subject = remoteSubject({ hasEndpoint: true }, (inner, { store }) => {
+      // The first handle releases its lock only after a round trip of its own.
+      if (!holders.has(store)) holders.set(store, () => inner.readPosition().catch(() => {}));
+      let hasWaited = false;
+      return {
+        async commit(transaction) {
+          if (!hasWaited && transaction.puts[0]?.ref.name.startsWith("missed") === true) {
+            hasWaited = true;
+            await holders.get(store)?.();
+          }
+          return await inner.commit(transaction);
+        },
+      };
+    });
+    expect(await resultOf("EXT-020", subject, 1)).toMatchObject({ status: "passed" });
+  });
+
+  test("a restart that takes too long is inconclusive", async () => {
+    const subject = { ...remoteSubject(), restart: () => new Promise<void>(() => {}) };
+    expect(await resultOf("CORE-122", subject)).toMatchObject({
+      notJudged: true,
+      message: expect.stringContaining("raise --timeout"),
+    });
   });
 });
 

@@ -1,6 +1,13 @@
 /** The calls that faults are aimed at. */
 
-import { type Capabilities, encodeSnapshot, type WriteOptions } from "@engenho/sdk";
+import {
+  type ApplyResult,
+  type Capabilities,
+  decodeSnapshot,
+  encodeSnapshot,
+  type ResourceRef,
+  type WriteOptions,
+} from "@engenho/sdk";
 import { assert, assertEqual } from "../checkers/assertions.ts";
 import { maxBodyBytesOf } from "../fixtures/kind-capabilities.ts";
 import { longestValue } from "../fixtures/large-manifests.ts";
@@ -78,7 +85,7 @@ export const create: Call = {
   sizes: bothSizes,
   async prepare(store, size) {
     // A late create may succeed whenever its resource is absent, so no name is used twice.
-    const target = store.newValue("created").replace("_", "-");
+    const target = store.newName("created");
     return prepareApply(store, { verb: "create", target, ifRevision: "absent", size });
   },
 };
@@ -165,6 +172,42 @@ export const catchUp: Call = {
   },
 };
 
+/** A read of a handle that has missed the creation of one resource. */
+function readOfMissed(
+  text: string,
+  read: (store: TrackedStore, ref: ResourceRef, signal: AbortSignal) => Promise<unknown>,
+): Call {
+  return {
+    text,
+    type: "read",
+    sizes: ["small"],
+    async prepare(store) {
+      await store.witness();
+      store.relay?.pause();
+      const { ref } = await writePastPause(store, store.newName("missed"));
+      return { start: (signal) => read(store, ref, signal) };
+    },
+  };
+}
+
+// The trial judges a `not_found`, as it does every error.
+export const get: Call = readOfMissed("a get that must catch up", (store, ref, signal) =>
+  store.backend.get(ref, store.fixtures.format, { signal }),
+);
+
+export const takeSnapshot: Call = readOfMissed(
+  "a snapshot that must catch up",
+  async (store, ref, signal) => {
+    const entries = decodeSnapshot(await store.backend.snapshot({ signal }));
+    assert(
+      entries.some((entry) => entry.ref.name === ref.name),
+      `${store.situation}; the call resolved, but the snapshot lacks "${ref.name}"`,
+    );
+  },
+);
+
+export const startWatch: Call = readOfMissed("the start of a watch", (store) => store.watch());
+
 /** A correct read waits or rejects for this long. No verdict depends on the length. */
 const blockedReadMs = 400;
 
@@ -230,12 +273,16 @@ async function writeBacklog(store: TrackedStore, size: Size): Promise<void> {
 async function writeAsOther(store: TrackedStore, size: Size, count: number): Promise<void> {
   await store.witness();
   const longest = valueLength(store, size, Math.min(count / 3, 20));
-  await mapConcurrently(numbered("missed", count), 8, async (name, index) => {
-    const writing = store.writeAsOther(name, [longest, 0, longest >> 2][index % 3]);
-    // The paused handle may hold a lock. Only CONC-016 asks that others can write then.
-    if ((await settleWithin(writing, blockedWriteMs)) === timedOut) await store.relay?.release();
-    await writing;
-  });
+  await mapConcurrently(numbered("missed", count), 8, (name, index) =>
+    writePastPause(store, name, [longest, 0, longest >> 2][index % 3]),
+  );
+}
+
+async function writePastPause(store: TrackedStore, name: string, length = 0): Promise<ApplyResult> {
+  const writing = store.writeAsOther(name, length);
+  // The paused handle may hold a lock. Only CONC-016 asks that others can write then.
+  if ((await settleWithin(writing, blockedWriteMs)) === timedOut) await store.relay?.release();
+  return await writing;
 }
 
 function listAgain(store: TrackedStore): Promise<unknown> {

@@ -8,20 +8,32 @@ export class Mirror {
   readonly resources: Map<string, Resource> = new Map();
   /** Whether the watch has rejected. An outage allows that, and a reader then watches again. */
   hasRejected = false;
+  readonly #watch: WatchRecorder;
+  readonly #started = Promise.withResolvers<void>();
 
-  /** The watch ends when its handle is closed. */
+  private constructor(watch: WatchRecorder) {
+    this.#watch = watch;
+  }
+
+  /** Returns once the initial state has arrived, or the watch has ended. */
   static async open(backend: StoreBackend, { kind, format }: Fixtures): Promise<Mirror> {
-    const mirror = new Mirror();
-    const watch = await recordWatch(backend, kind, "default", format);
-    mirror.#follow(watch).catch(() => (mirror.hasRejected = true));
+    const mirror = new Mirror(await recordWatch(backend, kind, "default", format));
+    const following = mirror.#follow().catch(() => (mirror.hasRejected = true));
+    await Promise.race([mirror.#started.promise, following]);
     return mirror;
   }
 
-  async #follow(watch: WatchRecorder): Promise<void> {
+  /** The watch also ends when its handle is closed. */
+  close(): Promise<void> {
+    return this.#watch.close();
+  }
+
+  async #follow(): Promise<void> {
+    const watch = this.#watch;
     for (let next = await watch.pull(); next.done !== true; next = await watch.pull()) {
       const event = next.value;
-      if (event.type === "bookmark") continue;
-      if (event.type === "reset") this.resources.clear();
+      if (event.type === "bookmark") this.#started.resolve();
+      else if (event.type === "reset") this.resources.clear();
       else if (event.type === "deleted") this.resources.delete(event.resource.ref.name);
       else this.resources.set(event.resource.ref.name, event.resource);
     }

@@ -88,6 +88,10 @@ export class TrackedStore {
     return `${label}_${++this.#values}${padding}`;
   }
 
+  newName(label: string): string {
+    return `${label}-${++this.#values}`;
+  }
+
   /** Names take turns, because a broken write may leave its resource locked for some seconds. */
   nextTarget(): string {
     return `target-${this.#targets++ % targetNames}`;
@@ -126,9 +130,9 @@ export class TrackedStore {
   }
 
   /** Like `write`, through a second handle that does not use the relay. */
-  async writeAsOther(name: string, length = 0): Promise<void> {
+  async writeAsOther(name: string, length = 0): Promise<ApplyResult> {
     const witness = await this.witness();
-    await this.retry("another handle could not write", () =>
+    return await this.retry("another handle could not write", () =>
       this.apply(name, this.newValue("theirs", length), {}, witness),
     );
   }
@@ -148,6 +152,14 @@ export class TrackedStore {
     const problem = `${backend === this.#witness ? "another handle" : "the store"} lists ${wrong}`;
     if (this.#follows && this.capabilities.reads !== "linearizable") throw new Error(problem);
     return fail(`${this.situation}; then ${problem}`);
+  }
+
+  /** Replaces the watch that `verify` compares, and returns once it has its initial state. */
+  async watch(): Promise<Mirror> {
+    const old = this.#mirror;
+    this.#mirror = undefined;
+    await old?.close();
+    return (this.#mirror = await Mirror.open(this.backend, this.fixtures));
   }
 
   /** Makes one attempt to open the first handle again. */
@@ -265,9 +277,8 @@ export class TrackedStore {
   }
 
   async #compareMirror(): Promise<void> {
-    if (this.#mirror === undefined || this.#mirror.hasRejected)
-      this.#mirror = await Mirror.open(this.backend, this.fixtures);
-    const wrong = this.#state.contradiction(this.#valuesOf([...this.#mirror.resources.values()]));
+    const mirror = this.#mirror?.hasRejected === false ? this.#mirror : await this.watch();
+    const wrong = this.#state.contradiction(this.#valuesOf([...mirror.resources.values()]));
     if (wrong !== undefined) throw new Error(`it shows ${wrong}`);
   }
 

@@ -1,14 +1,26 @@
 /** Mutants that only a network fault, or the recovery from one, reveals. */
 
-import { BackendError } from "@engenho/sdk";
+import { BackendError, encodeSnapshot } from "@engenho/sdk";
+import { wrapSubject } from "../../runner/subject/wrap-subject.ts";
 import { settleWithin, timedOut } from "../../runner/timing/deadline.ts";
 import { wait } from "../../scenarios/pause.ts";
 import type { Mutant } from "../mutant.ts";
+import { type Bug, withBug } from "../subjects/bug.ts";
 import { apiOf } from "../subjects/remote/connection.ts";
-import { remote } from "../subjects/remote/subject.ts";
+import { remote, remoteSubject } from "../subjects/remote/subject.ts";
 
 const shared = { hasEndpoint: true };
 const exclusive = { hasEndpoint: true, isExclusive: true };
+
+/** A bug in a layer above a correct backend, such as a cache or a face. */
+function aboveRemote(bug: Bug): Mutant["make"] {
+  return (reached) => {
+    const subject = remoteSubject(shared);
+    const wrapped = wrapSubject({ ...subject }, (inner) => withBug(inner, bug, reached));
+    // The subject keeps its `endpoint`, a getter that has no value yet.
+    return Object.assign(subject, wrapped);
+  };
+}
 
 export const networkFaultMutants: readonly Mutant[] = [
   {
@@ -132,6 +144,54 @@ export const networkFaultMutants: readonly Mutant[] = [
         },
       };
     }, shared),
+  },
+  {
+    id: "failed-get-is-not-found",
+    title: "says that a resource does not exist when its server does not answer",
+    breaks: ["EXT-020"],
+    says: /during a get .* no network fault explains/,
+    make: aboveRemote((inner, reached) => ({
+      get: (ref, ...rest) =>
+        inner.get(ref, ...rest).catch((error: unknown) => {
+          if (!BackendError.is(error, "unavailable")) throw error;
+          reached();
+          throw new BackendError("not_found", "no such resource", { verb: "get", ref });
+        }),
+    })),
+  },
+  {
+    id: "failed-snapshot-is-empty",
+    title: "returns an empty snapshot when its server does not answer",
+    breaks: ["EXT-020"],
+    says: /the snapshot lacks/,
+    make: aboveRemote((inner, reached) => ({
+      snapshot: (options) =>
+        inner.snapshot(options).catch((error: unknown) => {
+          if (!BackendError.is(error, "unavailable")) throw error;
+          reached();
+          return encodeSnapshot([]);
+        }),
+    })),
+  },
+  {
+    id: "failed-watch-stays-silent",
+    title: "returns a watch without events when it cannot start one",
+    breaks: ["EXT-020"],
+    hangs: true,
+    says: /during the start of a watch.* watch did not catch up/,
+    make: aboveRemote((inner, reached) => ({
+      async watch(kind, namespace, ...rest) {
+        for (let watched = namespace; ; watched = "empty") {
+          try {
+            return await inner.watch(kind, watched, ...rest);
+          } catch (error) {
+            if (!BackendError.is(error, "unavailable")) throw error;
+            reached();
+            await wait(10);
+          }
+        }
+      },
+    })),
   },
   {
     id: "retries-never-reset",

@@ -1,6 +1,6 @@
 /** Requirements about calls that a network fault hits. */
 
-import { restores } from "../../fixtures/snapshot-capabilities.ts";
+import { restores, snapshots } from "../../fixtures/snapshot-capabilities.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
 import { isQuickMode } from "../../runner/check-settings.ts";
 import { withOwnStores } from "../../runner/own-stores.ts";
@@ -9,11 +9,14 @@ import {
   catchUp,
   create,
   firstOpen,
+  get,
   open,
   reconnect,
   remove,
   replace,
   restore,
+  startWatch,
+  takeSnapshot,
 } from "../../sweep/calls.ts";
 import { lostReply, lostRequest } from "../../sweep/plan.ts";
 import { type LongFault, sweep, sweepSideBySide } from "../../sweep/sweep.ts";
@@ -82,7 +85,9 @@ export const networkRequirements: readonly Requirement[] = [
     fix: "Let errors of `sync` and `changes` propagate. Advance the position only past records that have arrived whole, and discard buffered bytes with their connection.",
     appliesTo: canFallBehind,
     handles: 6,
-    check: withOwnStores((context) => sweep(context, [catchUp, reconnect])),
+    check: withOwnStores((context) =>
+      sweep(context, [catchUp, reconnect, ...otherReadsOf(context)]),
+    ),
   }),
 ];
 
@@ -99,6 +104,17 @@ export function writesOf({ capabilities }: CheckContext): readonly Call[] {
 export function readsOf({ capabilities, subject }: CheckContext): readonly Call[] {
   const canRead = subject !== undefined && canFallBehind(capabilities, subject);
   return canRead && capabilities.externalWrites ? [catchUp] : [];
+}
+
+/** Most backends share one path among their reads, so quick mode tries only the list. */
+function otherReadsOf({ capabilities, lives }: CheckContext): readonly Call[] {
+  if (isQuickMode(lives)) return [];
+  const isCurrent = capabilities.reads === "linearizable";
+  return [
+    ...(isCurrent ? [get] : []),
+    ...(isCurrent && snapshots(capabilities) ? [takeSnapshot] : []),
+    ...(capabilities.verbs.includes("watch") ? [startWatch] : []),
+  ];
 }
 
 /** Enough for a transaction that begins, locks, checks, writes, logs and commits. */

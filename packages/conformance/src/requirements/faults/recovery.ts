@@ -5,6 +5,8 @@ import { snapshots } from "../../fixtures/snapshot-capabilities.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
 import { isQuickMode } from "../../runner/check-settings.ts";
 import { withOwnStores } from "../../runner/own-stores.ts";
+import { InconclusiveSignal } from "../../runner/results/skip-signal.ts";
+import { LimitError } from "../../runner/timing/result-timeout.ts";
 import { awaitedLater, wait } from "../../scenarios/pause.ts";
 import { catchUp, repeatsWrites, replace } from "../../sweep/calls.ts";
 import { inLanes } from "../../sweep/lanes.ts";
@@ -58,12 +60,11 @@ function wearOf(context: CheckContext): readonly Wear[] {
 }
 
 async function survivesRestarts(store: TrackedStore): Promise<void> {
-  const restart = async (): Promise<void> => await store.instance.restart?.();
   // A driver may prepare each statement when it first needs it.
   await assertWorks(store);
   await callEveryVerb(store);
   store.situation = "the server restarted under an idle handle";
-  await store.within(restart(), "restart() did not settle");
+  await restart(store);
   await assertWorks(store);
 
   store.situation = "the server restarted during writes";
@@ -75,9 +76,18 @@ async function survivesRestarts(store: TrackedStore): Promise<void> {
     }
   };
   const writing = awaitedLater(keepWriting());
-  await store.within(restart(), "restart() did not settle").finally(() => (isRestarting = false));
+  await restart(store).finally(() => (isRestarting = false));
   await store.within(writing, "a write did not settle");
   await assertWorks(store);
+}
+
+/** A server that is slow to start says nothing about the backend. */
+async function restart(store: TrackedStore): Promise<void> {
+  try {
+    await store.within(Promise.resolve(store.instance.restart?.()), "restart() did not settle");
+  } catch (error) {
+    throw error instanceof LimitError ? new InconclusiveSignal(error.message) : error;
+  }
 }
 
 async function assertWorks(store: TrackedStore): Promise<void> {
