@@ -100,11 +100,19 @@ describe("--known-failure", () => {
     expect(status, stdout).toBe(0);
     expect(stdout).toContain("(same cause as CORE-082)");
     expect(stdout).toMatch(/^Partial /m);
-    expect(stdout).toMatch(/This was a quick run. For a whole one: .*ignores-revision.ts\n$/);
+    expect(stdout).toMatch(
+      /This was a quick run. For a whole one: .*revision.ts --known-failure CORE-082\n$/,
+    );
+  });
+
+  test("does not accept an entry that passes, but says that a quick run can miss its bug", async () => {
+    expect(await runCommand([...args, "--known-failure", "CORE-082,CORE-001"])).toMatchObject({
+      status: 1,
+      stdout: expect.stringContaining("remove it if it also passes without --quick"),
+    });
   });
 
   test.each([
-    ["an entry that passes", "CORE-082,CORE-001", 1],
     ["another bug", "CORE-072", 1],
     ["an unknown id", "CORE-82", 2],
   ])("does not accept %s", async (_, ids, status) => {

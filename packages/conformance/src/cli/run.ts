@@ -1,7 +1,7 @@
 /** Runs the suite for the command: loads the subjects, shows progress and writes the reports. */
 
 import { kitVersion } from "../report/kit-version.ts";
-import { type Invocation, replayCommand } from "../report/replay-command.ts";
+import { type Invocation, replayCommand, wholeCommand } from "../report/replay-command.ts";
 import type { Report } from "../report/report.ts";
 import { verdictOf, verdictWithoutKnownFailures } from "../report/verdict.ts";
 import { makeReportDirectory, writeReports } from "../report/write-reports.ts";
@@ -136,6 +136,13 @@ async function runTargets(
   }
 }
 
+function wholeRunOf(report: Report, { knownFailures }: Arguments): string | undefined {
+  const known = knownFailures ? ["--known-failure", Object.keys(knownFailures).join(",")] : [];
+  const invocation = { ...report, commandOptions: [...(report.commandOptions ?? []), ...known] };
+  // `npm start` adds --quick by itself, and names a shorter command than its own.
+  return process.env["ENGENHO_WHOLE_RUN"] ?? wholeCommand(invocation, report.subjects);
+}
+
 async function conclude(
   report: Report,
   parsed: Arguments,
@@ -154,8 +161,7 @@ async function conclude(
     paint: terminal.paint,
     reportPath,
     verbose: parsed.verbose,
-    // `npm start` adds --quick by itself, and names a shorter command than its own.
-    wholeRun: process.env["ENGENHO_WHOLE_RUN"],
+    wholeRun: wholeRunOf(report, parsed),
   })) {
     terminal.line(line);
   }

@@ -1,7 +1,7 @@
 /** The text that ends a run: the failures with their commands, a table of counts, the verdict. */
 
 import { type FailureGroup, groupFailures, noHeadline } from "../report/failure-groups.ts";
-import { replayCommand, wholeCommand } from "../report/replay-command.ts";
+import { replayCommand } from "../report/replay-command.ts";
 import type { Report, RequirementReport, SubjectReport } from "../report/report.ts";
 import { describeSize, untestedLines } from "../report/run-size.ts";
 import { traceLines } from "../report/trace-lines.ts";
@@ -17,7 +17,7 @@ export interface SummaryOptions {
   readonly reportPath: string | undefined;
   /** Whether to list everything that was not tested, instead of summing it up. Default: false. */
   readonly verbose?: boolean;
-  /** The command to suggest after `--quick`. Default: the same command without it. */
+  /** The command to suggest after `--quick`. */
   readonly wholeRun?: string | undefined;
 }
 
@@ -28,9 +28,8 @@ const detailedCauses = 3;
 const fixedColumns = new Set(["passed", "failed", "skipped"]);
 
 export function summaryLines(report: Report, options: SummaryOptions): string[] {
-  const { paint, reportPath, verbose = false } = options;
+  const { paint, reportPath, verbose = false, wholeRun } = options;
   const isQuick = report.settings?.quick === true;
-  const whole = options.wholeRun ?? wholeCommand(report, report.subjects);
   return [
     ...report.subjects.flatMap((subject) => findings(report, subject, paint)),
     "",
@@ -41,7 +40,9 @@ export function summaryLines(report: Report, options: SummaryOptions): string[] 
     ...failedShoulds(report),
     "",
     verdict(report, paint) + (reportPath === undefined ? "" : ` Report: ${reportPath}`),
-    ...(isQuick && whole !== undefined ? [`This was a quick run. For a whole one: ${whole}`] : []),
+    ...(isQuick && wholeRun !== undefined
+      ? [`This was a quick run. For a whole one: ${wholeRun}`]
+      : []),
   ];
 }
 

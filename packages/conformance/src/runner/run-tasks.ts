@@ -54,7 +54,8 @@ export async function runTasks(
     requirements.map((each) => states.get(each)?.outcome ?? notRun(each));
   const judged = (outcome: RequirementOutcome): RequirementOutcome => {
     const results = [...states.values()].flatMap((state) => state.outcome?.report ?? []);
-    return applyKnownFailures(outcome, { knownFailures }, results);
+    const isQuick = settings.lives.keepsLimits === true;
+    return applyKnownFailures(outcome, { knownFailures, isQuick }, results);
   };
   const reports = (): RequirementReport[] => outcomes().map((each) => judged(each).report);
 

@@ -45,7 +45,8 @@ async function objectsBehaveLikeMap(context: CheckContext): Promise<void> {
   const random = new Random(context.seed);
   await bytesAreKept(objects, random, inner.maxObjectBytes ?? Infinity);
   await oneCreateWins(objects, random);
-  await pagesAreComplete(objects, isQuickMode(context.lives) ? 40 : manyKeys);
+  const isSmall = isQuickMode(context.lives) && context.lives?.keepsLimits !== true;
+  await pagesAreComplete(objects, isSmall ? 40 : manyKeys);
 }
 
 async function bytesAreKept(objects: Objects, random: Random, maxBytes: number): Promise<void> {

@@ -13,14 +13,15 @@ import type { RequirementOutcome } from "./outcome.ts";
  */
 export function applyKnownFailures(
   outcome: RequirementOutcome,
-  { knownFailures = {} }: Pick<Subject, "knownFailures">,
+  { knownFailures = {}, isQuick }: Pick<Subject, "knownFailures"> & { readonly isQuick?: boolean },
   results: readonly RequirementReport[],
 ): RequirementOutcome {
   const { story: _story, calls: _calls, life: _life, ...report } = outcome.report;
   const reasons = new Map(Object.entries(knownFailures));
   const own = reasons.get(report.id);
   if (report.status === "passed" && own !== undefined) {
-    const message = "passes although listed in knownFailures: remove it";
+    const condition = isQuick === true ? " if it also passes without --quick" : "";
+    const message = `passes although listed in knownFailures: remove it${condition}`;
     return {
       ...outcome,
       report: { ...report, status: "failed", message, reason: own, unexpectedPass: true },
