@@ -44,6 +44,20 @@ describe.each(Object.values(calls).filter((each) => typeof each === "object"))(
   },
 );
 
+test("a default run cuts each reply to a reconnect at several places", () => {
+  const trials = planTrials({
+    call: calls.reconnect,
+    extent: "default",
+    size: "small",
+    messages: { request: 0, reply: 5 },
+    random: new Random(1),
+  }).filter(({ ending }) => ending === "cut");
+  for (const part of ["half", "some records", "all but the end"]) {
+    const hit = trials.filter(({ arrives }) => arrives === part).map(({ message }) => message);
+    expect(new Set(hit).size, part).toBe(5);
+  }
+});
+
 describe("a write that is still open when another one is acknowledged", () => {
   function overtaken(isConditional: boolean): { state: PossibleState; first: OpenWrite } {
     const state = new PossibleState();

@@ -93,11 +93,19 @@ function disturbancesOf(call: Call, fault: Fault): Disturbance[] {
 /** The faults that often show a bug at only one message of a call, such as its commit. */
 function likeliest(call: Call, size: Size): Disturbance[] {
   const receivesData = call.type === "open" || call.type === "read";
-  if (size === "large" && receivesData)
-    return [lostReply, ...parts.map((arrives) => ({ ...lostReply, arrives }))];
+  const partial = parts.map((arrives) => ({ ...lostReply, arrives }));
+  if (size === "large" && receivesData) return [lostReply, ...partial];
   if (size === "large") return [{ ...lostRequest, arrives: "half" }];
   const lost: Disturbance[] = [lostRequest, lostReply, { ...lostReply, meanwhile: "outage" }];
-  if (receivesData) return [...lost, { ...lostReply, arrives: "all but the end" }];
+  if (call.type === "open") return [...lost, { ...lostReply, arrives: "all but the end" }];
+  if (call.type === "read" && !call.sizes.includes("large")) return lost;
+  // With few records, a part can end between a reply's header and its first record. A stream that
+  // then skips records only stalls, and is restarted, unless a later write takes it past them.
+  if (call.type === "read")
+    return [
+      ...lost,
+      ...partial.map((each): Disturbance => ({ ...each, meanwhile: "other calls" })),
+    ];
   const late: Disturbance = { ...lostRequest, ending: "cut client", meanwhile: "other calls" };
   // Writes share most of their code, so one kind of write stands for the others.
   if (call !== replace) return [lostRequest, lostReply, late];

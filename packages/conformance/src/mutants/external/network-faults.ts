@@ -62,6 +62,25 @@ export const networkFaultMutants: readonly Mutant[] = [
     ),
   },
   {
+    id: "pause-in-rows-is-end",
+    title: "takes a pause in the middle of a result for the end of the rows",
+    breaks: ["CONC-015"],
+    says: /during an open, .* of reply .* stalled/,
+    make: remote(
+      (inner, _handle, reached) => ({
+        async readPage(after) {
+          const connection = inner.connection();
+          const page = inner.readPage(after);
+          const isLate = (await settleWithin(page, 2_000)) === timedOut;
+          if (!isLate || connection.isInReply !== true) return await page;
+          reached();
+          return [];
+        },
+      }),
+      exclusive,
+    ),
+  },
+  {
     id: "late-write-unfenced",
     title: "writes on another connection than the one with its lock, and without a condition",
     breaks: ["CONC-014", "CORE-120"],

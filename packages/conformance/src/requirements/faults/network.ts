@@ -128,10 +128,14 @@ function lateMessages(context: CheckContext): readonly LongFault[] {
   }
   return [...writesOf(context), open, ...readsOf(context)].flatMap((call) => {
     const most = context.full || call === replace ? messagesOfTransaction : 1;
-    const partialReply: Disturbance = { ...lostReply, arrives: "all but the end" };
-    const receivesData = call.type === "open" || call.type === "read";
-    const faults = [lostRequest, receivesData ? partialReply : lostReply];
-    return faults.map((fault) => ({ ...fault, ...late, call, most }));
+    const held = (fault: Disturbance): LongFault => ({ ...fault, ...late, call, most });
+    if (call.type !== "open" && call.type !== "read") return [lostRequest, lostReply].map(held);
+    return [
+      held(lostRequest),
+      held({ ...lostReply, arrives: "all but the end" }),
+      // Only one of the replies has the rows, and a pause between two rows can look like their end.
+      { ...held(lostReply), arrives: "some records", most: messagesOfTransaction },
+    ];
   });
 }
 
