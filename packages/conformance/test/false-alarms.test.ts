@@ -105,6 +105,25 @@ test("a call that times out while another check's hook blocks the process does n
   });
 });
 
+test.each([
+  ["a timeout while the whole server stalls is not", 1, false, "passed"],
+  ["a stall that the check causes every time is", Infinity, false, "failed"],
+  ["a wrong answer before such a stall is", 1, true, "failed"],
+])("%s a failure", async (_, stalls, isWrong, status) => {
+  const never = new Promise<void>(() => {});
+  let attempts = 0;
+  let isStalled = false;
+  const subject = fakeSubject({ cleanup: async () => (isStalled ? never : undefined) });
+  const stalling = requirement("T-2", async () => {
+    isStalled = attempts++ < stalls;
+    assert(!(isStalled && isWrong), "a wrong answer");
+    if (isStalled) await never;
+  });
+  const options = { concurrency: 1, timeoutMs: 300, measureSlowness: () => undefined };
+  const { requirements } = await runAll([requirement("T-1", () => {}), stalling], subject, options);
+  expect(requirements[1]?.status).toBe(status);
+});
+
 describe.concurrent("under network faults", () => {
   async function resultOf(id: string, subject: Subject, thoroughSeconds?: number) {
     const options = { ids: [id], full: false, timeoutMs: 8_000, thoroughSeconds };

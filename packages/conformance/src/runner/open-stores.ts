@@ -28,6 +28,8 @@ export interface Closing {
   readonly problems: readonly string[];
   /** Calls that timed out. */
   readonly late: readonly string[];
+  /** Whether the subject's `cleanup` is among the late calls. */
+  readonly isCleanupLate: boolean;
 }
 
 /** Opens stores of a subject and keeps track of them. */
@@ -177,6 +179,7 @@ export class OpenStores {
         problems.push(`close() failed: ${errorLine(error)}`);
       }
     }
+    const lateHandles = late.length;
     for (const directory of this.#subject.cleanup === undefined ? [] : this.#directories) {
       try {
         if ((await settleUnlessIdle(this.#cleanUp(directory), boundMs, scope)) === timedOut)
@@ -185,7 +188,7 @@ export class OpenStores {
         problems.push(`cleanup() failed: ${errorLine(error)}`);
       }
     }
-    return { problems, late };
+    return { problems, late, isCleanupLate: late.length > lateHandles };
   }
 
   async #cleanUp(directory: string): Promise<void> {

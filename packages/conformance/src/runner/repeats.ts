@@ -2,11 +2,10 @@
 
 import { causeOf } from "../report/failure-groups.ts";
 import type { RequirementOutcome } from "./results/outcome.ts";
-import { formatDuration } from "./timing/deadline.ts";
 
-/** Whether the machine or another check, and not the backend, may have used up a time limit. */
-export function isDisturbed({ report, starvedMs }: RequirementOutcome): boolean {
-  return report.notJudged === true || starvedMs !== undefined;
+/** Whether something other than the backend may have used up a time limit. */
+export function isDisturbed({ report, disturbance }: RequirementOutcome): boolean {
+  return report.notJudged === true || disturbance !== undefined;
 }
 
 /** The repeats of one subject's run. */
@@ -45,8 +44,8 @@ export class Repeats {
 }
 
 function withoutRepeat(outcome: RequirementOutcome): RequirementOutcome {
-  const { report, starvedMs } = outcome;
-  if (starvedMs === undefined) return outcome;
-  const message = `${report.message}; a hook or another check blocked the process for ${formatDuration(starvedMs)}`;
+  const { report, disturbance } = outcome;
+  if (disturbance === undefined) return outcome;
+  const message = `${report.message}; ${disturbance}`;
   return { ...outcome, report: { ...report, status: "skipped", notJudged: true, message } };
 }

@@ -14,7 +14,7 @@ import { forgetHandles } from "./leaks/handle-tracker.ts";
 import { excerpt } from "./history/excerpt.ts";
 import { historyLines } from "./history/history-lines.ts";
 import { lowFileLimit } from "./leaks/open-files.ts";
-import { OpenStores } from "./open-stores.ts";
+import { type Closing, OpenStores } from "./open-stores.ts";
 import { describeRequirement, notRun, type RequirementOutcome } from "./results/outcome.ts";
 import type { PreparedSubject } from "./subject/prepare-subject.ts";
 import { createScope, type RequirementScope, runInScope } from "./leaks/requirement-scope.ts";
@@ -133,8 +133,18 @@ export async function checkRequirement(
     report,
     details,
     failures: findings.kinds,
-    starvedMs: findings.starvedMs(calls.starved),
+    disturbance: disturbanceOf(findings, calls, closing),
   };
+}
+
+function disturbanceOf(findings: Findings, calls: CallLog, closing: Closing): string | undefined {
+  const starvedMs = findings.starvedMs(calls.starved);
+  if (starvedMs !== undefined)
+    return `a hook or another check blocked the process for ${formatDuration(starvedMs)}`;
+  // The hook uses neither the backend nor the relay.
+  if (findings.ranOutOfTime && closing.isCleanupLate)
+    return "the server did not answer the subject's own hook either";
+  return undefined;
 }
 
 /**

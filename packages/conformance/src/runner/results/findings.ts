@@ -5,6 +5,7 @@ import { BackendError } from "@engenho/sdk";
 import { causeChain, errorDetails, errorLine } from "./error-line.ts";
 import type { CallHistory, HistoryPosition } from "../history/call-history.ts";
 import type { MeasureSlowness } from "../leaks/requirement-scope.ts";
+import { LimitError } from "../timing/result-timeout.ts";
 import { NotApplicableSignal, InconclusiveSignal, skipIn } from "./skip-signal.ts";
 import { ScenarioError } from "./scenario-error.ts";
 import { isFault, originOf } from "./failure-origin.ts";
@@ -46,6 +47,8 @@ export class Findings {
   notApplicable: string | undefined;
   /** The timeout that expired on an overloaded machine, and the measured slowdown. */
   inconclusive: string | undefined;
+  /** Whether the first problem is an expired time limit, and not a wrong answer. */
+  ranOutOfTime = false;
 
   add(
     kind: FailureKind,
@@ -65,6 +68,7 @@ export class Findings {
    */
   addTimeouts(kind: FailureKind, late: readonly string[], measureSlowness: MeasureSlowness): void {
     const isOnlyProblem = late.length > 0 && this.problems.length === 0;
+    this.ranOutOfTime ||= isOnlyProblem;
     const slowness = isOnlyProblem ? measureSlowness() : undefined;
     if (slowness === undefined) this.add(kind, late);
     else this.inconclusive ??= `${late[0]}; ${slowness}`;
@@ -91,6 +95,7 @@ export class Findings {
     const isTimeout = [...backendTimeouts].some(({ reason }) => line.includes(reason));
     if (isTimeout) this.addTimeouts(kindOf(error), [line], measureSlowness);
     else this.add(kindOf(error), [line]);
+    this.ranOutOfTime ||= causeChain(error).some((each) => each instanceof LimitError);
     this.details.push(errorDetails(error));
     const violates = isFault(error) ? undefined : violatedBy(error);
     const origin = originOf(error);

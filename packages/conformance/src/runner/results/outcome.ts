@@ -13,8 +13,8 @@ export interface RequirementOutcome {
   readonly details: string | undefined;
   /** The kind of each problem. Empty if there was none. */
   readonly failures: readonly FailureKind[];
-  /** Set if a call failed while the process was blocked for this many milliseconds of its time. */
-  readonly starvedMs?: number | undefined;
+  /** Says what, other than the backend, may have used up the time limit that failed the check. */
+  readonly disturbance?: string | undefined;
 }
 
 /** The fields that identify a requirement in a report. */
