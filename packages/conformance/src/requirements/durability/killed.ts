@@ -5,6 +5,7 @@ import type { StoreBackend } from "@engenho/sdk";
 import { assertResolves } from "../../checkers/assertions.ts";
 import { fixturesOf } from "../../fixtures/fixtures.ts";
 import type { CheckContext, Instance } from "../../runner/check-context.ts";
+import { isQuickMode } from "../../runner/check-settings.ts";
 import type { Script, ScriptCall } from "../../runner/kill/script.ts";
 import { plural } from "../../scenarios/plural.ts";
 import { durabilityMust } from "../chapters.ts";
@@ -38,14 +39,16 @@ const writesEach = 12;
 
 /** Each round continues with the store that the previous round left. */
 async function writersAreKilled(context: CheckContext): Promise<void> {
-  const { seed, full } = context;
+  const { seed, full, lives } = context;
+  // Starting a process takes longer than most checks.
+  const numRuns = full ? 10 : isQuickMode(lives) ? 1 : 3;
   const point = fc.record({
     acknowledged: fc.integer({ min: 1, max: clients * writesEach - 8 }),
     turns: fc.integer({ min: 0, max: 6 }),
   });
   let store: Instance = context;
   let before: State = new Map();
-  for (const [round, end] of fc.sample(point, { seed, numRuns: full ? 10 : 3 }).entries()) {
+  for (const [round, end] of fc.sample(point, { seed, numRuns }).entries()) {
     const writes = Array.from({ length: clients }, (_, client) => ownWrites(client, round, before));
     const { acknowledged, open } = await store.killed(scriptOf(store.backend, writes, end));
     const count = acknowledged.reduce((sum, each) => sum + each, 0);
