@@ -3,12 +3,13 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { BackendError, createInMemoryBackend, wrapBackend } from "@engenho/sdk";
 import { describe, expect, test } from "vitest";
-import { requirements, runSuite } from "../src/index.ts";
+import { requirements, runSuite, type Subject } from "../src/index.ts";
 import { renderBadgeEndpoint } from "../src/report/badge.ts";
 import { groupFailures } from "../src/report/failure-groups.ts";
 import { fakeSubject, requirement, runAll, runOne } from "./support/fake-backend.ts";
 import { oneLineBugs } from "./support/one-line-bugs.ts";
 import { runCommand } from "./support/run-command.ts";
+import { mutants } from "../src/mutants/index.ts";
 import { remote } from "../src/mutants/subjects/remote/subject.ts";
 import { distorting } from "../src/mutants/subjects/watch-bug.ts";
 import { inMemory } from "../src/mutants/subjects/bug.ts";
@@ -29,6 +30,52 @@ test.each(Object.entries(oneLineBugs))(
     expect(groups.length).toBeLessThanOrEqual(3);
   },
 );
+
+test.each([
+  ["apply-merges", "CORE-042", ["CORE-041", "CORE-052", "CONC-006"]],
+  ["namespace-cluster-is-none", "CORE-031", ["CORE-040", "CORE-053", "CONC-007"]],
+  ["list-own-revisions", "CORE-073", ["CORE-030", "CORE-040"]],
+  ["watch-mislabels-format", "WATCH-008", ["WATCH-012", "SNAP-009"]],
+  ["damaged-not-counted", "DUR-016", ["DUR-012", "DUR-013", "DUR-017"]],
+  ["stored-after-acknowledged", "CORE-100", ["CORE-025", "CORE-112"]],
+  ["list-cursor-late", "CONC-010", ["CONC-006", "CONC-007"]],
+])("%s is reported as %s, and not as a check that meets it by chance", async (name, id, others) => {
+  const subject = mutantSubject(name);
+  const ids = [id, ...others];
+  const options = { ids, full: false, repeatFailures: false, measureSlowness: () => undefined };
+  const report = await runAll(requirements, subject, options);
+  expect(report.requirements.filter(({ status }) => status !== "failed")).toEqual([]);
+  expect(groupFailures(report.requirements)[0]?.headline?.id).toBe(id);
+});
+
+function mutantSubject(name: string): Subject {
+  const mutant = mutants.find(({ id }) => id === name);
+  if (mutant === undefined) throw new Error(`there is no mutant ${name}`);
+  return mutant.make(() => {});
+}
+
+test("one known id covers a precondition that the server does not check", async () => {
+  const subject = {
+    ...mutantSubject("theirs-deleted-by-condition"),
+    knownFailures: { "EXT-008": "accepted" },
+  };
+  const ids = ["EXT-008", "CONC-013", "CONC-017"];
+  const report = await runAll(requirements, subject, { ids, full: false });
+  expect(report.requirements.map(({ status }) => status)).toEqual(ids.map(() => "known-failure"));
+});
+
+test("an error that several verbs pass on is one cause", async () => {
+  const cause = new BackendError("internal", "positions must increase");
+  const failing = (verb: "get" | "list") =>
+    scenario(
+      step(() => Promise.reject(new BackendError("unavailable", "no stream", { verb, cause }))),
+    );
+  const suite = [requirement("T-1", failing("get")), requirement("T-2", failing("list"))];
+  const report = await runAll(suite, fakeSubject({ open: () => createInMemoryBackend() }));
+  expect(groupFailures(report.requirements)).toMatchObject([
+    { first: { message: expect.stringMatching(/^\[unavailable\]/) } },
+  ]);
+});
 
 test("a property shows only the calls of its shrunk run", async () => {
   const report = await runAll(requirements, oneLineBugs["CORE-082"], { ids: ["CONC-001"] });

@@ -18,7 +18,7 @@ import {
 import { causeChain } from "../runner/results/error-line.ts";
 import { currentScope } from "../runner/leaks/requirement-scope.ts";
 import { isSkip } from "../runner/results/skip-signal.ts";
-import { attribute } from "../runner/results/violations.ts";
+import { attribute, enforcing } from "../runner/results/violations.ts";
 import { requirementToReject } from "./rejection-rules.ts";
 
 /** Fails the check. `cause` is the error from the backend, if one caused the failure. */
@@ -42,6 +42,11 @@ export function isOutage(failure: unknown): boolean {
   return causeChain(failure).some(
     (error) => BackendError.is(error, "unavailable") || BackendError.is(error, "timeout"),
   );
+}
+
+/** Whether a failure is, or was caused by, a backend's `not_found` error. */
+export function isMissing(failure: unknown): boolean {
+  return causeChain(failure).some((error) => BackendError.is(error, "not_found"));
 }
 
 /** Fails unless the condition holds. */
@@ -93,7 +98,8 @@ export function assertBytes(actual: Uint8Array, expected: Uint8Array, what: stri
   const isReencoded = envelopeIn(actual) !== undefined && envelopeIn(expected) !== undefined;
   const rest = (bytes: Uint8Array): string =>
     at < bytes.length ? (isReencoded ? showHex : show)(bytes.slice(at)) : "the end";
-  fail(
+  violate(
+    isReencoded ? "CORE-065" : undefined,
     `${what}: ${isReencoded ? "the envelope has the right contents in another CBOR encoding; " : ""}the bytes differ at offset ${at}${sizes}: expected ${rest(expected)}, got ${rest(actual)}`,
   );
 }
@@ -124,11 +130,15 @@ function showEnvelope({ ref, format, payload }: Envelope): string {
   return `the envelope of ${formatReference(ref)} with ${label} and the payload ${showBytes(payload)}`;
 }
 
+const keepsField = { name: "CORE-030", namespace: "CORE-031", kind: "CORE-032" } as const;
+
 /** Fails unless both references identify the same resource. */
 export function assertReference(actual: ResourceRef, expected: ResourceRef, what: string): void {
   for (const field of ["kind", "namespace", "name"] as const)
     if ((actual[field] ?? undefined) !== expected[field])
-      assertEqual(actual[field], expected[field], `${what}: ${field} of the reference`);
+      enforcing(keepsField[field], () =>
+        assertEqual(actual[field], expected[field], `${what}: ${field} of the reference`),
+      );
 }
 
 /** Further expectations about an error. */
@@ -162,13 +172,16 @@ export async function assertRejects(
     fail(`${error.value.message}; expected a rejection with ${wanted}`);
   if (!BackendError.is(error.value))
     violate("CORE-091", `${what}: expected a BackendError ${wanted}, got ${show(error.value)}`);
-  const { code: actual, outcome, field, ref, retryable, message } = error.value;
+  const { value } = error;
+  const { code: actual, message } = value;
   if (!codes.includes(actual))
-    violate(
-      rule,
-      `${what}: expected ${wanted}, got "${actual}" (${firstLine(message)})`,
-      error.value,
-    );
+    violate(rule, `${what}: expected ${wanted}, got "${actual}" (${firstLine(message)})`, value);
+  enforcing(rule, () => assertDetails(value, expected, what));
+  return value;
+}
+
+function assertDetails(error: BackendError, expected: ExpectedError, what: string): void {
+  const { outcome, field, ref, retryable, message } = error;
   if (expected.outcome !== undefined)
     assertEqual(outcome, expected.outcome, `${what}: outcome of the error`);
   if (expected.field !== undefined)
@@ -184,7 +197,6 @@ export async function assertRejects(
       `${what}: the message should mention "${expected.mentions}", but it is: ${firstLine(message)}`,
     );
   }
-  return error.value;
 }
 
 /** Fails unless the promise resolves, and returns its value. */

@@ -1,6 +1,6 @@
 /** Groups failures by the requirement that they violate, so that one bug is reported once. */
 
-import { foundations, specialCases } from "../requirements/foundations.ts";
+import { foundationsOf, specialCases } from "../requirements/foundations.ts";
 import { requirements } from "../requirements/index.ts";
 import { decides } from "./provisional.ts";
 import type { RequirementReport, SelectedRequirement } from "./report.ts";
@@ -51,7 +51,7 @@ function rootOf(
   const path = [result];
   for (const step of path) {
     const [next] = suspectsOf(step).flatMap((id) =>
-      results.filter((each) => each.id === id && each !== step && hasWrongAnswer(each)),
+      results.filter((each) => each.id === id && explains(each, step)),
     );
     if (next !== undefined && !path.includes(next)) path.push(next);
   }
@@ -61,7 +61,14 @@ function rootOf(
 /** The requirements whose bug would explain this failure, the most basic first. */
 function suspectsOf(result: RequirementReport): readonly string[] {
   const { id, violates = id } = result;
-  return hasWrongAnswer(result) ? [...(foundations[violates] ?? []), violates] : [];
+  return hasWrongAnswer(result) ? [...foundationsOf(violates), violates, ...foundationsOf(id)] : [];
+}
+
+function explains(suspect: RequirementReport, failure: RequirementReport): boolean {
+  const { id, violates = id, inSetUp = false } = suspect;
+  // Such a check has found out nothing about its own requirement.
+  if (inSetUp && violates !== id) return false;
+  return suspect !== failure && hasWrongAnswer(suspect) && violates !== failure.id;
 }
 
 function groupOf(
@@ -76,18 +83,16 @@ function groupOf(
   });
   if (isSideEffect(shortest))
     return ledBy(shortest, members.length <= fewChecks ? shortest : undefined);
-  const [violates] = members.flatMap((each) => {
-    const root = rootOf(each, results);
-    return root.violates ?? (root === each ? [] : root.id);
-  });
+  const roots = [...new Set(members.map((each) => rootOf(each, results)))];
+  const cited = roots.find(({ id }) => members.some((each) => each.violates === id));
+  const violates = cited?.id ?? roots[0]?.violates;
   const violated = decides(shortest) ? requirements.find(({ id }) => id === violates) : undefined;
   const holdsOtherwise = results.some(({ id, status }) => id === violates && status === "passed");
   if (violated !== undefined && !holdsOtherwise && !violated.isBroad)
     return ledBy(shortest, violated);
   // The rule holds in its own check, so the bug lies in what these checks add, such as a crash.
-  const reached = members.filter(({ inSetUp }) => inSetUp !== true);
-  const specific =
-    reached.find(isSpecialCase) ?? reached.find((each) => !isStress(each)) ?? reached[0];
+  const reached = roots.filter((each) => each.inSetUp !== true && members.includes(each));
+  const specific = simplestCase(reached) ?? reached.find((each) => !isStress(each)) ?? reached[0];
   return ledBy(specific ?? shortest, specific ?? violated);
 }
 
@@ -98,9 +103,17 @@ function doubtOf({ headline, first, others }: FailureGroup): number {
   if (isStress(own)) return 2;
   if (!hasWrongAnswer(own)) return 0;
   // An assertion that names no requirement is the check's own, unless many checks share it.
-  const isDirect = own.violates === undefined ? others.length < fewChecks : own.violates === own.id;
-  if (isDirect || others.some(({ violates }) => violates === own.id)) return 0;
+  const sharing = others.filter(({ origin }) => origin === own.origin);
+  const isDirect =
+    own.violates === undefined ? sharing.length < fewChecks : own.violates === own.id;
+  if (isDirect || others.some((each) => suspectsOf(each).includes(own.id))) return 0;
   return isSpecialCase(own) ? 0 : 1;
+}
+
+function simplestCase(members: readonly RequirementReport[]): RequirementReport | undefined {
+  const rank = ({ id, violates = "" }: RequirementReport): number =>
+    specialCases[violates]?.indexOf(id) ?? 0;
+  return members.filter(isSpecialCase).toSorted((a, b) => rank(a) - rank(b))[0];
 }
 
 function isSpecialCase({ id, violates = "" }: RequirementReport): boolean {

@@ -96,15 +96,16 @@ export class Model {
 
   /**
    * Records the revision that a call reported for a change. Fails if it contradicts an earlier
-   * report or was used before. `source` names that call or event.
+   * report or was used before. `source` names that call or event, and `rule` is the requirement
+   * that makes it agree with the others.
    */
-  learn(key: string, change: Change, revision: Revision, source: string): void {
+  learn(key: string, change: Change, revision: Revision, source: string, rule = "CORE-040"): void {
     if (change.revision === revision) return;
     const what = describeReference((change.entry as Entry).ref);
     if (change.revision !== undefined)
       violate(
-        "CORE-040",
-        `${source}: ${what} has revision ${revision}, but an earlier result reported ${change.revision} for the same write (CORE-040)`,
+        rule,
+        `${source}: ${what} has revision ${revision}, but an earlier result reported ${change.revision} for the same write (${rule})`,
       );
     if (typeof revision !== "string" || revision === "")
       violate(

@@ -21,6 +21,7 @@ import {
   assertReference,
   assertRejects,
   assertResolves,
+  isMissing,
   show,
   violate,
 } from "../checkers/assertions.ts";
@@ -41,7 +42,7 @@ import type { Random } from "./random.ts";
 import { describeReference, populate, type Population } from "./references.ts";
 import type { WatchHost } from "./watch-host.ts";
 import { Watches } from "./watches.ts";
-import { enforcing } from "../runner/results/violations.ts";
+import { attribute, enforcing } from "../runner/results/violations.ts";
 
 /** A snapshot and the entries in it. */
 export interface TakenSnapshot {
@@ -384,7 +385,9 @@ export class Scenario implements WatchHost {
       const state = `the resource ${exists ? "exists" : "does not exist"}${isSame ? " with the same bytes" : ""}`;
       await this.assertRejected(`${what} (${state})`, call, ["conflict"], ref);
     } else {
-      const result = await this.awaitCall(what, call);
+      const result = await this.awaitCall(what, call).catch((error: unknown) => {
+        throw attribute(error, isMissing(error) ? "CORE-051" : undefined);
+      });
       if (entry === undefined) this.model.write(referenceKey(ref), undefined, { by });
       else this.#checkApplied(entry, result as ApplyResult, what, by);
     }

@@ -10,7 +10,14 @@ import {
   type ResourceFormat,
   type StoreBackend,
 } from "@engenho/sdk";
-import { assertBytes, assertEqual, assertReference, fail, show } from "../checkers/assertions.ts";
+import {
+  assertBytes,
+  assertEqual,
+  assertReference,
+  fail,
+  show,
+  violate,
+} from "../checkers/assertions.ts";
 import { assertManifestKept } from "../checkers/kept-fields.ts";
 import { fixturesOf } from "../fixtures/fixtures.ts";
 import { keepsBytes } from "../fixtures/kind-capabilities.ts";
@@ -98,7 +105,8 @@ function assertSameValue(read: unknown, applied: unknown, path: string): void {
     for (const [key, value] of wanted) assertSameValue(found.get(key), value, `${path}.${key}`);
     for (const [key, value] of found)
       if (!wanted.has(key))
-        fail(
+        violate(
+          "CORE-042",
           `${path}.${key} is not in the applied manifest but was read back as ${inspect(value, brief)}`,
         );
   }

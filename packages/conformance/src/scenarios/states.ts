@@ -35,6 +35,8 @@ export interface Reading {
    * Whether all resources must come from the same state. Otherwise each may come from any state.
    */
   readonly isInstant: boolean;
+  /** The requirement that a mixture of states violates, if it has one of its own. */
+  readonly instantRule?: string;
 }
 
 /**
@@ -51,7 +53,7 @@ export function assertAmong(
 
 function findState(
   scenario: Scenario,
-  { what, items, kind, isInstant }: Reading,
+  { what, items, kind, isInstant, instantRule }: Reading,
   states: readonly State[],
 ): number {
   const found = new Map(items.map((item) => [referenceKey(item.ref), item]));
@@ -86,7 +88,8 @@ function findState(
       earliest.find((key) => !latest.includes(key)) ?? earliest[0],
       latest.find((key) => !earliest.includes(key)) ?? latest[0],
     ];
-    fail(
+    violate(
+      instantRule,
       `${what} mixes different points in time: expected a state that the store had, got ${plural(found.size, "resource")} that it never held together (${describe(newer)}, unlike in the earliest possible state; ${describe(older)}, unlike in the latest)`,
     );
   }

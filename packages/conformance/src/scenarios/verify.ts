@@ -7,7 +7,7 @@ import {
   type ResourceRef,
   type StoreBackend,
 } from "@engenho/sdk";
-import { assertEqual, violate } from "../checkers/assertions.ts";
+import { assertEqual, isMissing, violate } from "../checkers/assertions.ts";
 import { eventually } from "../checkers/eventually.ts";
 import { snapshots } from "../fixtures/snapshot-capabilities.ts";
 import { refOf } from "./model.ts";
@@ -17,7 +17,7 @@ import type { Scenario } from "./scenario.ts";
 import { formatShown } from "./shows-entry.ts";
 import { assertListed, assertSnapshot } from "./states.ts";
 import { assertShowsVersion } from "./versions.ts";
-import { enforcing } from "../runner/results/violations.ts";
+import { attribute, enforcing } from "../runner/results/violations.ts";
 
 /** Switches to a handle, once it shows what was written through the others. */
 export async function useHandle(scenario: Scenario, handle: StoreBackend): Promise<void> {
@@ -63,14 +63,18 @@ export async function verifyGet(
       ref,
     );
   } else if (formatShown(present.entry, format) !== format) {
-    await scenario.assertRejected(`${what} (it exists, but its body has no ${format} form)`, call, [
-      "unsupported_format",
-    ]);
+    await scenario
+      .assertRejected(`${what} (it exists, but its body has no ${format} form)`, call, [
+        "unsupported_format",
+      ])
+      .catch((error: unknown) => {
+        throw attribute(error, isMissing(error) ? "CORE-051" : "CORE-063");
+      });
   } else {
     const read = await enforcing("CORE-051", () =>
       scenario.awaitCall(`${what} (the resource should exist)`, call),
     );
-    assertShowsVersion(scenario, present.entry, format, read, what);
+    enforcing("CORE-063", () => assertShowsVersion(scenario, present.entry, format, read, what));
     model.learn(referenceKey(ref), present, read.revision, what);
     scenario.overwriteBody(read);
   }
@@ -112,14 +116,16 @@ export async function verifyList(
   );
   for (const [i, present] of expected.entries()) {
     const item = items[i] as Resource;
-    assertShowsVersion(
-      scenario,
-      present.entry,
-      format,
-      item,
-      `${what}, item ${describeReference(present.entry.ref)}`,
+    enforcing("CORE-074", () =>
+      assertShowsVersion(
+        scenario,
+        present.entry,
+        format,
+        item,
+        `${what}, item ${describeReference(present.entry.ref)}`,
+      ),
     );
-    model.learn(referenceKey(item.ref), present, item.revision, what);
+    model.learn(referenceKey(item.ref), present, item.revision, what, "CORE-073");
     scenario.overwriteBody(item);
   }
   const { watches } = scenario;

@@ -8,6 +8,12 @@ import type { WatchHost } from "./watch-host.ts";
 
 type Store = Pick<WatchHost, "backend" | "bodies" | "model">;
 
+interface Source {
+  readonly backend?: StoreBackend;
+  /** The requirement that another version violates. */
+  readonly rule?: string;
+}
+
 /**
  * Like `assertShows`. If the read shows another version, the message names it instead of comparing
  * bytes.
@@ -18,7 +24,7 @@ export function assertShowsVersion(
   format: ResourceFormat,
   read: Resource,
   what: string,
-  backend: StoreBackend = store.backend,
+  { backend = store.backend, rule = "CORE-051" }: Source = {},
 ): void {
   try {
     assertShows(backend, entry, format, read, what);
@@ -28,7 +34,7 @@ export function assertShowsVersion(
       ? undefined
       : describeVersion(store, read, entry);
     if (other === undefined) throw error;
-    violate("CORE-051", `${what}: expected the body (${entry.text}), got ${other}`);
+    violate(rule, `${what}: expected the body (${entry.text}), got ${other}`);
   }
 }
 

@@ -16,9 +16,10 @@ import { type Change, keyPrefix, refOf } from "./model.ts";
 import type { OpenWatch, ReaderGroup, SavedCursor, WatchRequest } from "./open-watch.ts";
 import { plural } from "./plural.ts";
 import { describeReference } from "./references.ts";
-import { showsEntry } from "./shows-entry.ts";
+import { formatShown, showsEntry } from "./shows-entry.ts";
 import { assertShowsVersion } from "./versions.ts";
 import type { WatchHost } from "./watch-host.ts";
+import { enforcing } from "../runner/results/violations.ts";
 
 /**
  * The revision that a `get` returned: null if the resource was missing, undefined if there is no
@@ -108,10 +109,11 @@ export class WatchReplica {
   }
 
   #takeReset(reason: string): void {
+    const rule = this.#isReplay && !this.#hasBookmark ? "WATCH-021" : "WATCH-020";
     if (this.#group.forbidsResets)
       violate(
-        "WATCH-020",
-        `${this.#name} was reset (${reason}), although it could have delivered every change (WATCH-020)`,
+        rule,
+        `${this.#name} was reset (${reason}), although it could have delivered every change (${rule})`,
       );
     this.#lastReplayed = undefined;
     this.#isReplay = true;
@@ -183,16 +185,15 @@ export class WatchReplica {
           .slice(this.#known.get(key))
           .find(({ revision }) => revision === resource.revision) ?? described;
     if (described?.entry !== undefined) {
-      assertShowsVersion(
-        this.#scenario,
-        described.entry,
-        this.#request.format,
-        resource,
-        what,
-        this.#backend,
+      const { entry } = described;
+      const { format } = this.#request;
+      const rule = type === "deleted" ? "WATCH-004" : "WATCH-003";
+      const source = { backend: this.#backend, rule };
+      enforcing(formatShown(entry, format) === format ? "WATCH-007" : "WATCH-008", () =>
+        assertShowsVersion(this.#scenario, entry, format, resource, what, source),
       );
       if (described.how !== "unsure" && latest === place)
-        this.#scenario.model.learn(key, described, resource.revision, what);
+        this.#scenario.model.learn(key, described, resource.revision, what, rule);
     }
     this.#checkShown(key, shown, place, what);
     // A restore may emit `deleted` for a resource that it recreates; the `added` event is then

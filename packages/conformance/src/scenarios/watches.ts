@@ -121,10 +121,10 @@ export class Watches {
       else await this.#scenario.awaitCall(`close of ${reader.name}`, reader.close());
     }
     this.#readers.delete(reader);
-    assertEqual(
-      await reader.ended(),
-      undefined,
-      `the error from the iteration of ${reader.name} after ${ways.join(" and ")}`,
+    const error = await reader.ended();
+    const what = `the error from the iteration of ${reader.name} after ${ways.join(" and ")}`;
+    enforcing(ways[0] === "abort" ? "WATCH-023" : "WATCH-022", () =>
+      assertEqual(error, undefined, what),
     );
   }
 

@@ -51,7 +51,9 @@ function withRootCause(line: string, error: unknown): string {
  * reader.
  */
 function lookalikePrefix(text: string, error: unknown): string {
-  if (!(error instanceof Error) || BackendError.is(error) || !/^\[[a-z_]+\] /.test(text)) return "";
+  if (!(error instanceof Error) || !/^\[[a-z_]+\] /.test(text)) return "";
+  // The errors of scenarios and properties repeat the message of their cause.
+  if (causeChain(error).some((each) => BackendError.is(each))) return "";
   return `${error.name}, not a BackendError: `;
 }
 

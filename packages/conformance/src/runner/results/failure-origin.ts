@@ -15,7 +15,7 @@ const faultCodes: ReadonlySet<ErrorCode> = new Set([
 
 /** Frames that all assertions share. They go by name, because the published files are bundled. */
 const helperFrame =
-  /^ +at (?:async )?(?:fail|violate|enforcing|hitLimit|settleUnlessIdle|with\w+Timeout|assert(?:Equal|Bytes|SameEnvelope|Reference|Rejects|Resolves)?)(?:\$?\d+)? /;
+  /^ +at (?:async )?(?:fail|violate|enforcing|hitLimit|settleUnlessIdle|with\w+Timeout|assert(?:Equal|Bytes|SameEnvelope|Reference|Details|Rejects|Resolves)?)(?:\$?\d+)? /;
 
 /** Whether a failure is due to such a fault, and not to a wrong answer. */
 export function isFault(error: unknown): boolean {
@@ -31,7 +31,9 @@ export function originOf(error: unknown): string | undefined {
     .filter(([frame]) => !helperFrame.test(frame))
     .map(([, place]) => place);
   // A client throws all of a server's errors from one line, so the place alone says too little.
-  const rejection = chain.find((each) => BackendError.is(each));
+  // But a fault that calls only pass on under another code, as from a change stream, has no verb.
+  const rejections = chain.filter((each) => BackendError.is(each));
+  const rejection = rejections.find((each) => each.code === rejections.at(-1)?.code);
   const code = rejection && `${rejection.code} of ${rejection.verb ?? "a call"}`;
   if (places.length === 0) return code;
   // An assertion is often in a helper, whose caller decides what it means.

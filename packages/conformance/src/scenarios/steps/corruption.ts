@@ -172,8 +172,10 @@ export function corruptAndRepair({
     const counted = (damaged: number): void => {
       const when = `with ${damaged} corrupt and ${model.present.size} readable resources (DUR-016)`;
       const { counts } = scenario.backend.diagnostics();
-      assertEqual(counts.damaged, damaged, `diagnostics().counts.damaged ${when}`);
-      assertEqual(scenario.backend.resourceCount(), model.present.size, `resourceCount ${when}`);
+      enforcing("DUR-016", () => {
+        assertEqual(counts.damaged, damaged, `diagnostics().counts.damaged ${when}`);
+        assertEqual(scenario.backend.resourceCount(), model.present.size, `resourceCount ${when}`);
+      });
     };
     const repairOne = async (entry: Entry): Promise<void> => {
       const what = `${repair} of ${named(entry)} (DUR-017, DUR-019)`;

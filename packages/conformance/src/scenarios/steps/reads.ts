@@ -14,6 +14,7 @@ import { formatShown } from "../shows-entry.ts";
 import { assertAmong, itemsOf, type Reading } from "../states.ts";
 import { sizedStep, type Step, step } from "../step.ts";
 import { verifyCounts, verifyGet, verifyList, verifySnapshot } from "../verify.ts";
+import { enforcing } from "../../runner/results/violations.ts";
 
 /** Lists a kind or takes a snapshot, and notes how consistent the result must be. */
 export async function readMany(
@@ -75,7 +76,7 @@ export function readDuringWrites({
       const [states, start] = [[model.entries()], model.log.length];
       const readers: Reader[] = [];
       const results: { from: number; to: number; reading: Reading }[] = [];
-      const when = `during concurrent writes (${verb === "list" ? "CONC-007" : "SNAP-017"})`;
+      const when = "during concurrent writes";
       // Starts just before a write, and repeats the read while that write is in flight, up to
       // `size` times.
       const read = async (from: number): Promise<void> => {
@@ -104,7 +105,11 @@ export function readDuringWrites({
       await Promise.all(clients);
       const resumed = new Set<string>();
       for (const { from, reading, to } of results) {
-        const index = assertAmong(scenario, reading, states.slice(from, to + 1));
+        const possible = states.slice(from, to + 1);
+        const instantRule = verb === "list" ? "CONC-007" : "SNAP-017";
+        const index = enforcing(verb === "list" ? "CONC-006" : "CONC-008", () =>
+          assertAmong(scenario, { ...reading, instantRule }, possible),
+        );
         if (reading.cursor === undefined || index < 0 || !scenario.canWatch || !capabilities.resume)
           continue;
         if (resumed.has(`${from + index} ${reading.cursor}`)) continue;
@@ -211,7 +216,7 @@ export function readDuringOneWrite({
         ...(snapshots(scenario.capabilities) ? [backend.snapshot()] : []),
       ];
       const [items] = await scenario.awaitCall(what, Promise.all([getting, ...others] as const));
-      assertAmong(scenario, { what, items, isInstant: true }, states);
+      enforcing("CONC-001", () => assertAmong(scenario, { what, items, isInstant: true }, states));
     };
     const readAgain = (): Promise<unknown> =>
       Promise.all([

@@ -27,6 +27,7 @@ import { verifyGet, verifyList, verifySnapshot, verifyState } from "../verify.ts
 import { assertGetAgreesWithList, learnOutcome } from "./outcome.ts";
 import { readMany } from "./reads.ts";
 import { saveListCursors } from "./watches.ts";
+import { enforcing } from "../../runner/results/violations.ts";
 
 /**
  * Applies `count` resources in one namespace, with more concurrent writes than a typical pool or
@@ -125,7 +126,7 @@ export function restoreWhileReading({ count = 1 }: { readonly count?: number } =
         });
       const read = async (verb: "list" | "snapshot"): Promise<void> => {
         const reading = await readMany(scenario, verb, kind, "during a restore (SNAP-018)");
-        assertAmong(scenario, { ...reading, isInstant: true }, states);
+        enforcing("SNAP-018", () => assertAmong(scenario, { ...reading, isInstant: true }, states));
       };
       await Promise.all([read("list"), snapshots(capabilities) && point < 4 && read("snapshot")]);
     };
