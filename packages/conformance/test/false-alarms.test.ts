@@ -106,18 +106,23 @@ test("a call that times out while another check's hook blocks the process does n
 });
 
 test.each([
-  ["a timeout while the whole server stalls is not", 1, false, "passed"],
-  ["a stall that the check causes every time is", Infinity, false, "failed"],
-  ["a wrong answer before such a stall is", 1, true, "failed"],
-])("%s a failure", async (_, stalls, isWrong, status) => {
+  ["a timeout while the whole server stalls is not", 1, "hangs", "passed"],
+  ["a stall that the check causes every time is", Infinity, "hangs", "failed"],
+  ["a wrong answer before such a stall is", 1, "is wrong", "failed"],
+  ["a leak before such a stall is", 1, "leaks", "failed"],
+])("%s a failure", async (_, stalls, check, status) => {
   const never = new Promise<void>(() => {});
+  let timer: NodeJS.Timeout | undefined;
+  onTestFinished(() => clearInterval(timer));
   let attempts = 0;
   let isStalled = false;
   const subject = fakeSubject({ cleanup: async () => (isStalled ? never : undefined) });
   const stalling = requirement("T-2", async () => {
     isStalled = attempts++ < stalls;
-    assert(!(isStalled && isWrong), "a wrong answer");
-    if (isStalled) await never;
+    if (!isStalled) return;
+    assert(check !== "is wrong", "a wrong answer");
+    if (check === "leaks") timer = setInterval(() => {}, 1_000);
+    else await never;
   });
   const options = { concurrency: 1, timeoutMs: 300, measureSlowness: () => undefined };
   const { requirements } = await runAll([requirement("T-1", () => {}), stalling], subject, options);
@@ -185,6 +190,7 @@ describe.concurrent("under network faults", () => {
   });
 
   test("a handle that the suite holds back may hold a lock that others wait for", async () => {
+    let waits = 0;
     const holders = new Map<string, () => Promise<unknown>>();
     const subject = remoteSubject({ hasEndpoint: true }, (inner, { store }) => {
       // The first handle releases its lock only after a round trip of its own.
@@ -194,6 +200,7 @@ describe.concurrent("under network faults", () => {
         async commit(transaction) {
           if (!hasWaited && transaction.puts[0]?.ref.name.startsWith("missed") === true) {
             hasWaited = true;
+            waits++;
             await holders.get(store)?.();
           }
           return await inner.commit(transaction);
@@ -201,6 +208,7 @@ describe.concurrent("under network faults", () => {
       };
     });
     expect(await resultOf("EXT-020", subject, 1)).toMatchObject({ status: "passed" });
+    expect(waits).toBeGreaterThan(0);
   });
 
   test("a restart that takes too long is inconclusive", async () => {

@@ -3,6 +3,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { BackendError, createInMemoryBackend, wrapBackend } from "@engenho/sdk";
 import { describe, expect, test } from "vitest";
+import { violate } from "../src/checkers/assertions.ts";
 import { requirements, runSuite, type Subject } from "../src/index.ts";
 import { renderBadgeEndpoint } from "../src/report/badge.ts";
 import { groupFailures } from "../src/report/failure-groups.ts";
@@ -62,6 +63,23 @@ test("one known id covers a precondition that the server does not check", async 
   const ids = ["EXT-008", "CONC-013", "CONC-017"];
   const report = await runAll(requirements, subject, { ids, full: false });
   expect(report.requirements.map(({ status }) => status)).toEqual(ids.map(() => "known-failure"));
+});
+
+test("a known failure does not cover the more basic requirement that it relies on", async () => {
+  const subject = {
+    ...mutantSubject("stored-after-acknowledged"),
+    knownFailures: { "CORE-025": "accepted" },
+  };
+  const report = await runAll(requirements, subject, { ids: ["CORE-025", "CORE-100"] });
+  expect(report.requirements.map(({ status }) => status)).toEqual(["known-failure", "failed"]);
+});
+
+test.each([2, 3])("%i failures that cite one another in a circle are one cause", async (length) => {
+  const suite = Array.from({ length }, (_, index) =>
+    requirement(`T-${index}`, () => violate(`T-${(index + 1) % length}`, "a wrong answer")),
+  );
+  const report = await runAll(suite, fakeSubject());
+  expect(groupFailures(report.requirements)).toHaveLength(1);
 });
 
 test("an error that several verbs pass on is one cause", async () => {

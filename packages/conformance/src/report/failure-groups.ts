@@ -43,19 +43,32 @@ export function causeOf(
   return violates ?? origin ?? id;
 }
 
-/** Follows a failure to that of the requirement which it violates or is built on, and so on. */
 function rootOf(
   result: RequirementReport,
   results: readonly RequirementReport[],
 ): RequirementReport {
+  return pathToRoot(result, results).at(-1) ?? result;
+}
+
+/** Follows a failure to that of the requirement which it violates or is built on, and so on. */
+export function pathToRoot(
+  result: RequirementReport,
+  results: readonly RequirementReport[],
+): readonly RequirementReport[] {
   const path = [result];
   for (const step of path) {
     const [next] = suspectsOf(step).flatMap((id) =>
       results.filter((each) => each.id === id && explains(each, step)),
     );
-    if (next !== undefined && !path.includes(next)) path.push(next);
+    if (next === undefined) break;
+    if (path.includes(next)) {
+      // Every way into a cycle must end at the same failure.
+      const cycle = path.slice(path.indexOf(next));
+      return [...path, results.find((each) => cycle.includes(each)) ?? next];
+    }
+    path.push(next);
   }
-  return path.at(-1) ?? result;
+  return path;
 }
 
 /** The requirements whose bug would explain this failure, the most basic first. */
@@ -68,7 +81,9 @@ function explains(suspect: RequirementReport, failure: RequirementReport): boole
   const { id, violates = id, inSetUp = false } = suspect;
   // Such a check has found out nothing about its own requirement.
   if (inSetUp && violates !== id) return false;
-  return suspect !== failure && hasWrongAnswer(suspect) && violates !== failure.id;
+  // A foundation may fail only because its check also meets the failure's own requirement.
+  if (violates === failure.id && failure.violates !== id) return false;
+  return suspect !== failure && hasWrongAnswer(suspect);
 }
 
 function groupOf(

@@ -141,6 +141,9 @@ function disturbanceOf(findings: Findings, calls: CallLog, closing: Closing): st
   const starvedMs = findings.starvedMs(calls.starved);
   if (starvedMs !== undefined)
     return `a hook or another check blocked the process for ${formatDuration(starvedMs)}`;
+  // What a backend has left open, such as a transaction, can block the hook.
+  const hasLeftOver = findings.kinds.some((kind) => kind === "leak" || kind === "stray");
+  if (hasLeftOver || closing.problems.length > 0) return undefined;
   // The hook uses neither the backend nor the relay.
   if (findings.ranOutOfTime && closing.isCleanupLate)
     return "the server did not answer the subject's own hook either";

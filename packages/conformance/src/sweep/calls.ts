@@ -191,17 +191,24 @@ function readOfMissed(
 }
 
 // The trial judges a `not_found`, as it does every error.
-export const get: Call = readOfMissed("a get that must catch up", (store, ref, signal) =>
-  store.backend.get(ref, store.fixtures.format, { signal }),
-);
+export const get: Call = readOfMissed("a get that must catch up", async (store, ref, signal) => {
+  const { backend, fixtures } = store;
+  const value = fixtures.valueOf(await backend.get(ref, fixtures.format, { signal }));
+  assert(
+    value?.startsWith("theirs_") === true,
+    `${store.situation}; the call resolved, but with a body that was never written`,
+  );
+});
 
 export const takeSnapshot: Call = readOfMissed(
   "a snapshot that must catch up",
-  async (store, ref, signal) => {
+  async (store, _ref, signal) => {
+    const { present } = store;
     const entries = decodeSnapshot(await store.backend.snapshot({ signal }));
+    const missing = present.find((name) => !entries.some(({ ref }) => ref.name === name));
     assert(
-      entries.some((entry) => entry.ref.name === ref.name),
-      `${store.situation}; the call resolved, but the snapshot lacks "${ref.name}"`,
+      missing === undefined,
+      `${store.situation}; the call resolved, but the snapshot lacks "${missing}"`,
     );
   },
 );

@@ -15,10 +15,11 @@ export class Mirror {
     this.#watch = watch;
   }
 
-  /** Returns once the initial state has arrived, or the watch has ended. */
+  /** Waits for the initial state, because a watch may connect only when it is first read. */
   static async open(backend: StoreBackend, { kind, format }: Fixtures): Promise<Mirror> {
     const mirror = new Mirror(await recordWatch(backend, kind, "default", format));
-    const following = mirror.#follow().catch(() => (mirror.hasRejected = true));
+    const following = mirror.#follow();
+    following.catch(() => (mirror.hasRejected = true));
     await Promise.race([mirror.#started.promise, following]);
     return mirror;
   }

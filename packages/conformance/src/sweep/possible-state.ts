@@ -21,6 +21,11 @@ export class PossibleState {
     return [...this.#known.keys()];
   }
 
+  /** The names whose last known state is not a delete. */
+  get present(): readonly string[] {
+    return this.names.filter((name) => this.#known.get(name) !== undefined);
+  }
+
   begin(write: OpenWrite): void {
     this.#open.add(write);
     for (const name of write.values.keys())

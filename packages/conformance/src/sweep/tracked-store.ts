@@ -82,6 +82,11 @@ export class TrackedStore {
     return this.#state.names;
   }
 
+  /** The names that exist, unless a delete or restore is still open. */
+  get present(): readonly string[] {
+    return this.#state.present;
+  }
+
   /** A value that was never used, padded to this length with text that compresses badly. */
   newValue(label: string, length = 0): string {
     const padding = Buffer.from(this.random.bytes(length >> 1)).toString("hex");

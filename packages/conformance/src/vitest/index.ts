@@ -62,13 +62,17 @@ export function conformance(subject: Subject, options: ConformanceOptions = {}):
         checkRequirement(prepared, requirement, settings);
       const first = await admission.run(requirement, check);
       results.push(first.report);
-      const known = applyKnownFailures(first, subject, results);
+      const accepted = {
+        knownFailures: subject.knownFailures ?? {},
+        isQuick: settings.lives.keepsLimits === true,
+      };
+      const known = applyKnownFailures(first, accepted, results);
       const hasFailed = first.report.status === "failed" && failsRun(known.report);
       if (!hasFailed && !isDisturbed(first)) return known;
       const alone: Requirement = { ...requirement, runsAlone: true };
       return applyKnownFailures(
         await admission.run(alone, () => repeats.judge(first, check)),
-        subject,
+        accepted,
         results,
       );
     };

@@ -1,6 +1,6 @@
 /** Applies a list of accepted bugs to the results of a run. */
 
-import { causeOf } from "../../report/failure-groups.ts";
+import { causeOf, pathToRoot } from "../../report/failure-groups.ts";
 import { decides } from "../../report/provisional.ts";
 import type { RequirementReport } from "../../report/report.ts";
 import type { Subject } from "../subject/subject.ts";
@@ -45,5 +45,8 @@ function covers(
   if (listed.status !== "failed" || (decides(failure) && !decides(listed))) return false;
   // Two hangs, for example, have nothing but their kind to show that they are one bug.
   if (failure.origin === failure.failureKind) return false;
-  return causeOf(listed, results) === causeOf(failure, results);
+  // An entry covers what relies on it, but never a more basic requirement: that may be a new bug.
+  return pathToRoot(failure, results).some(
+    (step) => step.violates === id || causeOf(step) === causeOf(listed),
+  );
 }
