@@ -1,6 +1,6 @@
 /** Groups failures by the requirement that they violate, so that one bug is reported once. */
 
-import { foundationsOf, specialCases } from "../requirements/foundations.ts";
+import { foundationsOf, specialCasesOf } from "../requirements/foundations.ts";
 import { requirements } from "../requirements/index.ts";
 import { decides } from "./provisional.ts";
 import type { RequirementReport, SelectedRequirement } from "./report.ts";
@@ -126,13 +126,12 @@ function doubtOf({ headline, first, others }: FailureGroup): number {
 }
 
 function simplestCase(members: readonly RequirementReport[]): RequirementReport | undefined {
-  const rank = ({ id, violates = "" }: RequirementReport): number =>
-    specialCases[violates]?.indexOf(id) ?? 0;
+  const rank = (each: RequirementReport): number => specialCasesOf(each).indexOf(each.id);
   return members.filter(isSpecialCase).toSorted((a, b) => rank(a) - rank(b))[0];
 }
 
-function isSpecialCase({ id, violates = "" }: RequirementReport): boolean {
-  return specialCases[violates]?.includes(id) === true;
+function isSpecialCase(result: RequirementReport): boolean {
+  return specialCasesOf(result).includes(result.id);
 }
 
 function isStress({ id }: RequirementReport): boolean {

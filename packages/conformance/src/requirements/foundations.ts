@@ -1,5 +1,7 @@
 /** How requirements relate, where their assertions alone cannot say which one a bug breaks. */
 
+import type { RequirementReport } from "../report/report.ts";
+
 const preconditions = ["CORE-044", "CORE-045", "CORE-082"];
 
 /** What one client's calls return. Concurrent histories are judged by the same rules. */
@@ -26,6 +28,7 @@ const layers: readonly Layer[] = [
   { basic: ["CORE-045"], relying: ["CORE-053"] },
   { basic: ["CORE-070", "CORE-072"], relying: ["CORE-078"] },
   { basic: ["CORE-060", "CORE-040"], relying: ["SNAP-015"] },
+  { basic: ["CORE-080"], relying: ["CORE-083", "EXT-009"] },
   { basic: ["CORE-065"], relying: ["CORE-041"] },
   { basic: ["CORE-042"], relying: ["CORE-066", "CORE-067"] },
   { basic: ["CORE-047", "CORE-048"], relying: ["WATCH-027", "SNAP-012"] },
@@ -59,6 +62,7 @@ const layers: readonly Layer[] = [
     relying: ["CORE-103", "DUR-003", "DUR-005", "DUR-006", "DUR-007"],
   },
   { basic: ["CORE-105"], relying: ["DUR-011"] },
+  { basic: ["DUR-013"], relying: ["DUR-016"] },
   // Each of these checks ends with a repair.
   {
     basic: ["DUR-017"],
@@ -71,7 +75,9 @@ const layers: readonly Layer[] = [
   { basic: ["EXT-008", "CONC-013"], relying: ["CONC-017", "EXT-013"] },
   { basic: ["EXT-008"], relying: ["CONC-013"] },
   // Broken connections.
-  { basic: ["EXT-014"], relying: ["EXT-015", "EXT-016", "EXT-020", "CONC-014", "CORE-121"] },
+  { basic: ["DUR-025"], relying: ["EXT-015", "EXT-017"] },
+  { basic: ["EXT-014"], relying: ["EXT-015", "EXT-016", "CONC-014"] },
+  { basic: ["EXT-020"], relying: ["EXT-014"] },
   { basic: ["EXT-015"], relying: ["EXT-017"] },
   { basic: ["CONC-014", "EXT-020"], relying: ["CONC-015", "CORE-121", "CORE-122"] },
 ];
@@ -119,7 +125,7 @@ const ofEvents = [
  * For a general rule, the requirements that restate it for one situation, the simplest first. If
  * the rule passes its own check, these name a violation better than a check that met it by chance.
  */
-export const specialCases: Readonly<Record<string, readonly string[]>> = {
+const specialCases: Readonly<Record<string, readonly string[]>> = {
   "CORE-040": ["CORE-041", "CORE-083", "EXT-009"],
   "CORE-043": ["CORE-104", "SNAP-011", "DUR-006", "EXT-002"],
   "CORE-044": ["CORE-046", "CORE-104", "SNAP-011", "DUR-006", "EXT-008"],
@@ -130,5 +136,15 @@ export const specialCases: Readonly<Record<string, readonly string[]>> = {
   "CORE-102": ["WATCH-030", "SNAP-013", "DUR-004", "DUR-005"],
   "WATCH-009": ["EXT-006"],
   "WATCH-011": ofEvents,
+  "WATCH-021": ["WATCH-002"],
   "WATCH-034": ofEvents,
 };
+
+/** Checks of unusual sizes, kinds and names, which a system may refuse with any error. */
+const ofLimits = ["CORE-013", "CORE-014", "CORE-030", "CORE-031", "CORE-032", "CORE-117"];
+
+/** The special cases of the rule that a failure violates, or else those of a rejected apply. */
+export function specialCasesOf({ violates, origin = "" }: RequirementReport): readonly string[] {
+  if (violates !== undefined) return specialCases[violates] ?? [];
+  return /^\w+ of apply\b/.test(origin) ? ofLimits : [];
+}
