@@ -149,6 +149,8 @@ export const externalMutants: readonly Mutant[] = [
     id: "theirs-told-late",
     title: "delivers other clients' changes after its own later ones",
     breaks: ["EXT-010"],
+    // It reads one event ahead, and delivers that one after an abort.
+    mayFail: ["WATCH-023"],
     make: followed({ backend: deliversOthersLate() }),
   },
   {

@@ -166,6 +166,8 @@ export const restoreMutants: readonly Mutant[] = [
     id: "restore-takes-too-large",
     title: "restores payloads larger than maxBodyBytes",
     breaks: ["SNAP-022"],
+    // Its `validate` lacks the limit too.
+    mayFail: ["CORE-085"],
     says: /but it resolved/,
     make: inMemory((inner, reached) => ({
       capabilities: { ...inner.capabilities, maxBodyBytes: 8_192 },

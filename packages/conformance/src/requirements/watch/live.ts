@@ -23,6 +23,7 @@ import {
   reapplyAll,
   refillBufferAfterReset,
   reopen,
+  repeat,
   replaceAll,
   restoreExpectingOneReset,
   resumeCursorsOfEarlierRun,
@@ -37,6 +38,7 @@ import {
   swapOnlyResource,
   switchToNewStore,
   translateTrickyStrings,
+  verifyAll,
   watchAll,
   writeEveryFormat,
   writeOutsideWatchScope,
@@ -157,7 +159,13 @@ export const watchLiveRequirements: readonly Requirement[] = [
       "Once an event has been delivered, `get` returns the state in that event or a newer one.",
     why: "Controllers read a resource when they are notified of it. If they see the old state, they undo the change.",
     fix: "Update the state that serves reads before you notify watches.",
-    check: scenario(forbidResets(), watchAll(), rewriteOne({ times: 10 }), deleteOne()),
+    check: scenario(
+      forbidResets(),
+      watchAll(),
+      // The readers must catch up in between: after the delete, every get is right.
+      ...repeat(2, rewriteOne({ times: 5 }), verifyAll()),
+      deleteOne(),
+    ),
     appliesTo: hasVerb("get"),
   }),
   watchMust({
