@@ -60,7 +60,9 @@ export function planTrials(options: PlanOptions): Trial[] {
   const faults = everyFault(random);
   if (extent === "quick") {
     const some = random.some(faults, quickFaults);
-    return [...atEachMessage([lostRequest, lostReply]), ...atOneMessage(some)];
+    // To a call that only reads, a lost reply looks like a lost request.
+    const reply: Disturbance = receivesData(call) ? { ...lostReply, arrives: "half" } : lostReply;
+    return [...atEachMessage([lostRequest, reply]), ...atOneMessage(some)];
   }
   const likely = atEachMessage(likeliest(call, size));
   if (extent === "full")
@@ -72,6 +74,10 @@ export function planTrials(options: PlanOptions): Trial[] {
 export function someMessages(count: number, most: number, random: Random): number[] {
   const all = Array.from({ length: count }, (_, index) => index);
   return random.some(all, most).toSorted((a, b) => a - b);
+}
+
+export function receivesData({ type }: Call): boolean {
+  return type === "open" || type === "read";
 }
 
 function everyFault(random: Random): Fault[] {
@@ -92,9 +98,8 @@ function disturbancesOf(call: Call, fault: Fault): Disturbance[] {
 
 /** The faults that often show a bug at only one message of a call, such as its commit. */
 function likeliest(call: Call, size: Size): Disturbance[] {
-  const receivesData = call.type === "open" || call.type === "read";
   const partial = parts.map((arrives) => ({ ...lostReply, arrives }));
-  if (size === "large" && receivesData) return [lostReply, ...partial];
+  if (size === "large" && receivesData(call)) return [lostReply, ...partial];
   if (size === "large") return [{ ...lostRequest, arrives: "half" }];
   const lost: Disturbance[] = [lostRequest, lostReply, { ...lostReply, meanwhile: "outage" }];
   if (call.type === "open") return [...lost, { ...lostReply, arrives: "all but the end" }];

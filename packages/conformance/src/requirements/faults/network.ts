@@ -18,7 +18,7 @@ import {
   startWatch,
   takeSnapshot,
 } from "../../sweep/calls.ts";
-import { lostReply, lostRequest } from "../../sweep/plan.ts";
+import { lostReply, lostRequest, receivesData } from "../../sweep/plan.ts";
 import { type LongFault, sweep, sweepSideBySide } from "../../sweep/sweep.ts";
 import type { Disturbance } from "../../sweep/trial.ts";
 import { allOf, type Condition } from "../applicability.ts";
@@ -106,9 +106,8 @@ export function readsOf({ capabilities, subject }: CheckContext): readonly Call[
   return canRead && capabilities.externalWrites ? [catchUp] : [];
 }
 
-/** Most backends share one path among their reads, so quick mode tries only the list. */
-function otherReadsOf({ capabilities, lives }: CheckContext): readonly Call[] {
-  if (isQuickMode(lives)) return [];
+/** A get or snapshot that may lag need not ask the server. */
+function otherReadsOf({ capabilities }: CheckContext): readonly Call[] {
   const isCurrent = capabilities.reads === "linearizable";
   return [
     ...(isCurrent ? [get] : []),
@@ -129,7 +128,7 @@ function lateMessages(context: CheckContext): readonly LongFault[] {
   return [...writesOf(context), open, ...readsOf(context)].flatMap((call) => {
     const most = context.full || call === replace ? messagesOfTransaction : 1;
     const held = (fault: Disturbance): LongFault => ({ ...fault, ...late, call, most });
-    if (call.type !== "open" && call.type !== "read") return [lostRequest, lostReply].map(held);
+    if (!receivesData(call)) return [lostRequest, lostReply].map(held);
     return [
       held(lostRequest),
       held({ ...lostReply, arrives: "all but the end" }),
