@@ -63,8 +63,8 @@ export function pathToRoot(
     if (next === undefined) break;
     if (path.includes(next)) {
       // Every way into a cycle must end at the same failure.
-      const cycle = path.slice(path.indexOf(next));
-      return [...path, results.find((each) => cycle.includes(each)) ?? next];
+      const cycle = new Set(path.slice(path.indexOf(next)));
+      return [...path, results.find((each) => cycle.has(each)) ?? next];
     }
     path.push(next);
   }
