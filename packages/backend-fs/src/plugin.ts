@@ -2,7 +2,7 @@
 
 import { existsSync, realpathSync } from "node:fs";
 import { rm } from "node:fs/promises";
-import { basename, dirname, join, relative, resolve } from "node:path";
+import { dirname, join, relative, resolve } from "node:path";
 import {
   BackendError,
   type BackendPlugin,
@@ -27,9 +27,14 @@ interface Directory {
 const scratchPrefix = ".engenho-scratch-";
 
 /**
- * The suite opens thousands of small stores, and starting their threads would take most of a run.
+ * Most commands write a few files, and the suite opens thousands of small stores. Starting threads
+ * would take longer than that work. Appends to a journal have an order, so they keep one runner.
  */
-const scratchDisk: Disk = { ...disk, makeRunner: lateThreadRunner };
+const lateThreadDisk: Disk = {
+  ...disk,
+  makeRunner: (place) =>
+    place.inOrder === true ? disk.makeRunner(place) : lateThreadRunner(place),
+};
 
 /**
  * Opens a directory by its path, or by `dir:PATH` with the parameters `durability` and `journal`.
@@ -56,7 +61,7 @@ export const plugin: BackendPlugin = {
             defaultNamespace,
             onProgress: ({ read, found }) => onProgress?.(`${read} of ${found} files`),
           },
-          basename(root).startsWith(scratchPrefix) ? scratchDisk : disk,
+          lateThreadDisk,
         );
       },
     };

@@ -3,6 +3,8 @@
 import type * as threads from "node:worker_threads";
 import { afterEach, expect, test, vi } from "vitest";
 import { threadRunner } from "../src/commit/job-runners.ts";
+import { lateThreadRunner } from "../src/commit/late-thread-runner.ts";
+import { plugin } from "../src/plugin.ts";
 import { failureOf, makeDirectory, openWithThreads, podManifest } from "./support.ts";
 
 /** How many more threads can be created. */
@@ -36,6 +38,23 @@ afterEach(() => {
   system.left = Infinity;
   system.stillborn = 0;
   vi.unstubAllEnvs();
+});
+
+test("a store that is opened by its address starts threads only once it is busy", async () => {
+  const address = plugin.parse(makeDirectory(), { base: ".", environment: {} });
+  await using backend = await address.open({ create: true, defaultNamespace: "default" });
+  await backend.apply("yaml", podManifest("first"));
+  expect(system.begun.size).toBe(0);
+  await Promise.all(
+    Array.from({ length: 600 }, (_, index) => backend.apply("yaml", podManifest(`pod-${index}`))),
+  );
+  expect(system.begun.size).toBeGreaterThan(0);
+});
+
+test("a runner that has started no thread also refuses jobs after close", async () => {
+  const runner = lateThreadRunner({ root: makeDirectory(), syncs: false });
+  await runner.close();
+  await expect(runner.run([])).rejects.toMatchObject({ code: "closed" });
 });
 
 test("writes continue on the existing threads", async () => {

@@ -10,12 +10,12 @@ const filesBeforeThreads = 500;
 
 /**
  * Runs the first jobs and reads on the calling thread, and starts threads only for a busy store.
+ * It does not keep the order of jobs.
  */
 export function lateThreadRunner(place: WorkerPlace): JobRunner {
   const threads = threadRunner(place);
-  // Two runners would not keep one order.
-  if (place.inOrder === true) return threads;
   const inProcess = inProcessRunner(place, fileOperations);
+  const running = new Set<Promise<unknown>>();
   let files = 0;
   const current = (): JobRunner => (files > filesBeforeThreads ? threads : inProcess);
   const runnerFor = (count: number): JobRunner => {
@@ -26,9 +26,18 @@ export function lateThreadRunner(place: WorkerPlace): JobRunner {
     get parallel() {
       return current().parallel;
     },
-    run: (jobs) => runnerFor(jobs.length).run(jobs),
+    run(jobs) {
+      const runner = runnerFor(jobs.reduce((sum, { items }) => sum + items.length, 0));
+      const results = runner.run(jobs);
+      if (runner === inProcess) running.add(results);
+      return results.finally(() => running.delete(results));
+    },
     list: (directory) => runnerFor(1).list(directory),
     read: (directory, names, bytes) => runnerFor(names.length).read(directory, names, bytes),
-    close: () => threads.close(),
+    async close() {
+      // The store's lock is released next, so no job may outlast this. Closed threads refuse jobs.
+      files = Infinity;
+      await Promise.all([threads.close(), Promise.allSettled(running)]);
+    },
   };
 }
