@@ -1,7 +1,5 @@
 /** How requirements relate, where their assertions alone cannot say which one a bug breaks. */
 
-import type { RequirementReport } from "../report/report.ts";
-
 const preconditions = ["CORE-044", "CORE-045", "CORE-082"];
 
 /** What one client's calls return. Concurrent histories are judged by the same rules. */
@@ -143,8 +141,13 @@ const specialCases: Readonly<Record<string, readonly string[]>> = {
 /** Checks of unusual sizes, kinds and names, which a system may refuse with any error. */
 const ofLimits = ["CORE-013", "CORE-014", "CORE-030", "CORE-031", "CORE-032", "CORE-117"];
 
+interface Failure {
+  readonly violates?: string;
+  readonly origin?: string;
+}
+
 /** The special cases of the rule that a failure violates, or else those of a rejected apply. */
-export function specialCasesOf({ violates, origin = "" }: RequirementReport): readonly string[] {
+export function specialCasesOf({ violates, origin = "" }: Failure): readonly string[] {
   if (violates !== undefined) return specialCases[violates] ?? [];
   return /^\w+ of apply\b/.test(origin) ? ofLimits : [];
 }
