@@ -212,8 +212,8 @@ export const tasks = {
           "packages/conformance/src/cli/bin.ts",
           ...SUBJECTS,
           "--quick",
-          "--workers",
-          "auto",
+          // Each worker compiles the suite again, which takes as long as it saves in a quick run.
+          ...(passedArguments.includes("--no-quick") ? ["--workers", "auto"] : []),
           "--report",
           "reports",
           ...passedArguments,

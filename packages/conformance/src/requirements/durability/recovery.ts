@@ -98,6 +98,8 @@ async function crashWhileCreating(context: CheckContext): Promise<void> {
 async function crashWhileRecovering(context: CheckContext): Promise<void> {
   let crashPoints = 0;
   for (const write of writesOf(context)) {
+    if (crashPoints > 0 && isQuickMode(context.lives))
+      return context.note?.("quick mode tested the recovery from only one kind of write");
     const { store, lastWrite } = await openStarted(context);
     const ends: Promise<Instance>[] = [];
     let isOpening = true;

@@ -160,7 +160,7 @@ async function crashLargeWrites(context: CheckContext): Promise<void> {
 const lanes = 4;
 
 /** Quick mode starts no sequence of several writes after this time, and reports how many it ran. */
-const quickModeLimitMs = 3_000;
+const quickModeLimitMs = 1_000;
 
 /**
  * The number of parts that the sequences are split into, so that several worker processes can share
