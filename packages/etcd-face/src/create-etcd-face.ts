@@ -131,6 +131,7 @@ export async function startFace(
       ...tuning,
       prefix,
       maxBytes,
+      maxHistoryBytes: options.maxHistoryBytes ?? tuning.maxHistoryBytes,
       warn,
       store,
       state: new StateRecord(store, { ...tuning, url, onLost: fail }),

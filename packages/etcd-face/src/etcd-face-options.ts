@@ -48,6 +48,11 @@ export interface EtcdFaceOptions {
    */
   readonly maxBytes?: number;
   /**
+   * The most memory for old versions of keys, in bytes. Beyond it the oldest are compacted, even if
+   * a watch or a list in pages still needs them. Default: 1 GiB.
+   */
+  readonly maxHistoryBytes?: number;
+  /**
    * Receives warnings, a line for the start and the end of an outage, and at most once a minute for
    * each kind of failed call. Default: nothing is logged.
    */
@@ -68,12 +73,12 @@ const loopback = new Set(["127.0.0.1", "::1", "localhost"]);
 
 /** @throws TypeError If the options would expose the store to the network, or make no sense. */
 export function checkOptions(options: EtcdFaceOptions): void {
-  const { host = "127.0.0.1", tls, maxBytes, advertiseUrl, standby } = options;
+  const { host = "127.0.0.1", tls, advertiseUrl, standby } = options;
   if (tls === undefined && !loopback.has(host.toLowerCase()))
     throw new TypeError("tls is required when host is not a loopback address");
   if (tls !== undefined) checkTls(tls);
-  if (maxBytes !== undefined && !(maxBytes > 0))
-    throw new TypeError("maxBytes must be a positive number");
+  for (const name of ["maxBytes", "maxHistoryBytes"] as const)
+    if (!((options[name] ?? 1) > 0)) throw new TypeError(`${name} must be a positive number`);
   const scheme = tls === undefined ? "http" : "https";
   if (advertiseUrl !== undefined && !isServerUrl(advertiseUrl, scheme))
     throw new TypeError(

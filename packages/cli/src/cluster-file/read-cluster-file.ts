@@ -45,6 +45,8 @@ export interface FacePlan {
   /** When the file was last saved, in Unix milliseconds. */
   readonly modifiedAt: number;
   readonly store: Placed<StorePlan>;
+  /** Whether `serve` refuses a missing or empty store. */
+  readonly mustExist: boolean;
   readonly manifests: readonly Placed<string>[];
   /** Set for the protocol `kubernetes`. */
   readonly listener: Placed<Listener> | undefined;
@@ -155,9 +157,16 @@ class FaceReader {
   }
 
   async read(face: Setting, isOnly: boolean): Promise<FacePlan> {
-    const { name, protocol, store, manifests, ...listening } = face.fields(
+    const {
+      name,
+      protocol,
+      store,
+      manifests,
+      "must-exist": mustExist,
+      ...listening
+    } = face.fields(
       ["name", "protocol", "store"],
-      ["manifests", ...listenerKeys, ...listenerSwitches, ...etcdOnlyKeys],
+      ["manifests", "must-exist", ...listenerKeys, ...listenerSwitches, ...etcdOnlyKeys],
     );
     if (!/^[\p{L}\p{N}_-]+$/u.test(name.text()))
       throw name.error("may contain only letters, digits, _ and -");
@@ -178,6 +187,7 @@ class FaceReader {
       writer: createHash("sha256").update(writer).digest("hex").slice(0, 16),
       modifiedAt: statSync(this.#file).mtimeMs,
       store: { place: store.place, value: await this.#store(store, face) },
+      mustExist: mustExist?.boolean() ?? false,
       manifests:
         manifests?.items().map((one) => ({ place: one.place, value: this.#path(one) })) ?? [],
       listener: served === "kubernetes" ? { place, value: this.#listener(listening) } : undefined,
@@ -186,25 +196,15 @@ class FaceReader {
   }
 
   #etcdSettings(settings: Partial<Record<keyof EtcdSettings, Setting>>): EtcdSettings {
-    const {
-      port,
-      host,
-      standby,
-      "advertise-url": url,
-      "max-bytes": maxBytes,
-      "etcd-prefix": prefix,
-      "log-requests": logRequests,
-      ...files
-    } = settings;
-    const paths = Object.entries(files).map(([key, file]) => [key, this.#path(file)] as const);
+    const { port, standby, "log-requests": logRequests, ...others } = settings;
+    const files = new Set(["tls-cert", "tls-key", "client-ca"]);
+    const texts = Object.entries(others).map(
+      ([key, setting]) => [key, files.has(key) ? this.#path(setting) : setting.text()] as const,
+    );
     return {
-      ...Object.fromEntries(paths),
+      ...Object.fromEntries(texts),
       port: this.#port("etcd", port),
-      host: host?.text(),
       standby: standby?.boolean(),
-      "advertise-url": url?.text(),
-      "max-bytes": maxBytes?.text(),
-      "etcd-prefix": prefix?.text(),
       "log-requests": logRequests?.boolean(),
     };
   }

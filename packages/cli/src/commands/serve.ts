@@ -41,6 +41,7 @@ import {
   listenerKeys,
   listenerSwitches,
 } from "../server/listener.ts";
+import { openServed } from "../server/open-served.ts";
 import { openFaceFor, openFor } from "../stores/open-store.ts";
 import { containsStore, findPlainManifest } from "../stores/plain-manifests.ts";
 import type { ReadManifest } from "../files/read-files.ts";
@@ -62,7 +63,8 @@ interface Service {
   /** Undefined for a face that does not serve the simulated API. */
   readonly faceOptions: KubeFaceOptions | undefined;
   readonly listener: Listener;
-  readonly open: () => Promise<StoreBackend>;
+  readonly mustExist: boolean;
+  readonly open: (mode: "create" | "existing") => Promise<StoreBackend>;
   readonly listen: (store: StoreBackend, options: KubeApiOptions) => Promise<Server | undefined>;
 }
 
@@ -109,6 +111,7 @@ export const serve: Command = {
       value: "DURATION",
       help: "delete Events this long after their last update, as in 1h; default: keep them",
     },
+    "must-exist": { type: "boolean", help: "refuse a missing or empty store; default: create it" },
     "log-requests": { type: "boolean", help: "write a line for each request to standard error" },
     ...etcdOptions,
   },
@@ -145,7 +148,8 @@ async function addressService(
     secureSetting: "--secure",
     faceOptions,
     listener,
-    open: () => openFor(terminal, address, "create", { isServing: true }),
+    mustExist: options["must-exist"] === true,
+    open: (mode) => openFor(terminal, address, mode, { isServing: true }),
     listen: listenAsEtcd ?? ((store, more) => createKubeFace(store, { ...faceOptions, ...more })),
   };
 }
@@ -188,7 +192,8 @@ async function faceService(plan: FacePlan, terminal: Terminal): Promise<Service>
     secureSetting: '"secure: true"',
     faceOptions,
     listener: listener?.value ?? {},
-    open: () => openFaceFor(terminal, plan, "create", { manifests, isServing: true }),
+    mustExist: plan.mustExist,
+    open: (mode) => openFaceFor(terminal, plan, mode, { manifests, isServing: true }),
     listen: async (store, more) =>
       etcd && listenAsEtcd
         ? at<Server>(etcd.place, () => listenAsEtcd(store, more))
@@ -203,7 +208,7 @@ async function start(
   terminal: Terminal,
 ): Promise<void> {
   if (service === undefined) return announceAndWait(started, terminal);
-  await using store = await service.open();
+  await using store = await openServed(service, terminal);
   let failures: Failures = { rejected: 0, notRunning: 0 };
   if (service.manifests.length > 0) {
     await using client = await clientOf(store, {

@@ -12,7 +12,13 @@ import {
 } from "../server/listener.ts";
 import { readCertificate } from "../server/credentials.ts";
 
-const etcdOnlyTexts = ["client-ca", "etcd-prefix", "advertise-url", "max-bytes"] as const;
+const etcdOnlyTexts = [
+  "client-ca",
+  "etcd-prefix",
+  "advertise-url",
+  "max-bytes",
+  "max-history-bytes",
+] as const;
 
 /** The settings that only an etcd face has. */
 export const etcdOnlyKeys: readonly ((typeof etcdOnlyTexts)[number] | "standby")[] = [
@@ -65,6 +71,11 @@ export const etcdOptions: Command["options"] = {
     value: "SIZE",
     help: "with etcd: the quota for all data, as in 512Mi; default: 2Gi",
   },
+  "max-history-bytes": {
+    type: "string",
+    value: "SIZE",
+    help: "with etcd: the most memory for old versions of keys; default: 1Gi",
+  },
 };
 
 /** Whether an etcd face has a setting. The others belong to the simulated API. */
@@ -111,6 +122,7 @@ export async function etcdFaceOptionsOf(settings: EtcdSettings): Promise<EtcdFac
     );
   }
   const { standby = false, "advertise-url": advertiseUrl, "max-bytes": size } = settings;
+  const historySize = settings["max-history-bytes"];
   const scheme = tls === undefined ? "http" : "https";
   if (advertiseUrl !== undefined && !isServerUrl(advertiseUrl, scheme))
     throw new UsageError(
@@ -121,7 +133,10 @@ export async function etcdFaceOptionsOf(settings: EtcdSettings): Promise<EtcdFac
   return {
     standby,
     ...(advertiseUrl !== undefined && { advertiseUrl }),
-    ...(size !== undefined && { maxBytes: bytesOf(size) }),
+    ...(size !== undefined && { maxBytes: bytesOf("max-bytes", size) }),
+    ...(historySize !== undefined && {
+      maxHistoryBytes: bytesOf("max-history-bytes", historySize),
+    }),
     port: Number(port),
     logRequests: settings["log-requests"] === true,
     ...(host !== undefined && { host }),
@@ -130,10 +145,10 @@ export async function etcdFaceOptionsOf(settings: EtcdSettings): Promise<EtcdFac
   };
 }
 
-function bytesOf(size: string): number {
+function bytesOf(setting: string, size: string): number {
   const [, count, unit = ""] = /^([1-9]\d*)(?:([KMG])iB?)?$/.exec(size) ?? [];
   if (count === undefined)
-    throw new UsageError("max-bytes must be a whole number of bytes, Ki, Mi or Gi, as in 8Gi");
+    throw new UsageError(`${setting} must be a whole number of bytes, Ki, Mi or Gi, as in 8Gi`);
   return Number(count) * 1024 ** ["", "K", "M", "G"].indexOf(unit);
 }
 

@@ -18,7 +18,7 @@ export const defaultTuning: Tuning = {
   clock: systemClock,
   now: () => Date.now(),
   revisionBlock: 100_000,
-  maxHistoryBytes: 32 * 2 ** 20,
+  maxHistoryBytes: 2 ** 30,
   maxTransitBytes: 128 * 2 ** 20,
 };
 
