@@ -6,7 +6,8 @@ import { expect, test } from "vitest";
 import { SimulatedBucket } from "../object-store/simulated-bucket.ts";
 
 const owner = { kind: "Thing", name: "owner" };
-const thing = (name: string) => Buffer.from(JSON.stringify({ kind: "Thing", metadata: { name } }));
+const thing = (name: string) =>
+  Buffer.from(JSON.stringify({ apiVersion: "v1", kind: "Thing", metadata: { name } }));
 
 test("a write shows what another handle wrote before it, also through a wrapper", async () => {
   const bucket = new SimulatedBucket();
