@@ -58,6 +58,7 @@ catalog:
   memory-level: 3.1.0
   micromark: 4.0.3
   micromark-extension-gfm: 3.0.0
+  mysql2: ^3.27.0
   oxc-parser: 0.156.0
   oxfmt: 0.79.0
   oxlint: 1.94.0

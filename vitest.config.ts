@@ -113,6 +113,7 @@ const projects: readonly TestProjectInlineConfiguration[] = [
   project("packages/testbed", { hookTimeout: 1_200_000 }),
   project("examples/custom-backend"),
   project("examples/plain-backend"),
+  project("examples/mysql", { testTimeout: hangsMs }),
   project("examples/opentelemetry"),
   project("examples/raft-cluster"),
   project("examples/redis"),

@@ -7,9 +7,11 @@ import { join } from "node:path";
 import { createEtcdFace } from "@engenho/etcd-face";
 import {
   minio,
+  mysql,
   postgres,
   serverForTests,
   startMinio,
+  startMysql,
   startPostgres,
   startValkey,
   storageTestsForTests,
@@ -46,6 +48,13 @@ if (process.env["SOAK"] === "true") {
     afterAll(() => redis.close());
     backends.push(`redis=${join(examples, "redis/src/plugin.ts")}`);
     stores["Redis"] = (name) => `redis://127.0.0.1:${redis.port}/${name}`;
+  }
+  const mysqlServer = await serverForTests(mysql);
+  if (mysqlServer !== undefined) {
+    const database = await startMysql(mysqlServer);
+    afterAll(() => database.close());
+    backends.push(`mysql=${join(examples, "mysql/src/plugin.ts")}`);
+    stores["MySQL"] = (name) => `${database.address}?store=${name}`;
   }
   const objectServer = await serverForTests(minio);
   if (objectServer !== undefined) {

@@ -35,6 +35,7 @@ const nodeOnly = [
   "sdk/plugins",
   "sdk/program",
   "sdk/object-store",
+  "sdk/sql",
   "sdk/internal",
 ];
 
@@ -56,6 +57,7 @@ export const layers: readonly Layer[] = [
   sdkLayer("plugin", contract),
   sdkLayer("program", [...backend, "sdk/plugin"]),
   sdkLayer("object-store", [...backend, "sdk/plugin"]),
+  sdkLayer("sql", [...backend, "sdk/plugin"]),
   sdkLayer("plugins", [...contract, "sdk/plugin", "sdk/program"]),
   sdkLayer("internal", [...backend, "sdk/plugin"]),
   sdkLayer("memory", [...backend, "sdk/plugin"]),

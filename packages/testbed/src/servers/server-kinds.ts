@@ -3,6 +3,7 @@
 import { etcd, etcdctl, newestEtcd, oldestEtcd, oldestEtcd36 } from "./etcd.ts";
 import { helm, kubeadm, kubeApiserver, kubeControllerManager, kubectl } from "./kubernetes.ts";
 import { minio } from "./minio.ts";
+import { mysql } from "./mysql.ts";
 import { nomad } from "./nomad.ts";
 import { oldestPostgres, pgbouncer, postgres } from "./postgres.ts";
 import type { ServerKind } from "./server-kind.ts";
@@ -31,5 +32,6 @@ export const serverKinds: readonly ServerKind[] =
         postgres,
         oldestPostgres,
         pgbouncer,
+        mysql,
       ]
     : [etcd, nomad, valkey, minio, postgres];

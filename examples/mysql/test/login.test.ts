@@ -1,0 +1,53 @@
+/** TLS, Unix sockets and first opens, through each client library. */
+
+import { execFileSync } from "node:child_process";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { freePorts } from "@engenho/testbed";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { type Database, names, open, put, systems } from "./support.ts";
+
+const directory = mkdtempSync(join(tmpdir(), "mysql-example-"));
+afterAll(() => rmSync(directory, { recursive: true }));
+const cert = join(directory, "server.crt");
+const key = join(directory, "server.key");
+
+for (const { name, plugin, server, start } of systems) {
+  describe.skipIf(server === undefined)(`on ${name}`, () => {
+    let database: Database;
+    beforeAll(async () => {
+      const request = `req -x509 -newkey rsa:2048 -nodes -keyout server.key -out server.crt -subj /CN=db -addext subjectAltName=IP:127.0.0.1`;
+      execFileSync("openssl", request.split(" "), { cwd: directory, stdio: "pipe" });
+      if (server !== undefined) database = await start(server, { cert, key });
+    });
+    afterAll(() => database.close());
+
+    test("handles that create the tables at the same time all get one store", async () => {
+      const ids = ["a", "b", "c", "d", "e", "f"];
+      await Promise.all(ids.map(async (id) => await put(await open(plugin, database.address), id)));
+      expect(await names(await open(plugin, database.address))).toEqual(ids);
+    });
+
+    test("TLS and a Unix socket lead to the same store", async () => {
+      const [unusedPort] = await freePorts(1);
+      const local = `${database.address.replace(/:\d+/, `:${unusedPort}`)}?socket=${database.socketPath}`;
+      await put(await open(plugin, `${database.address}?store=both&tls=true&ca=${cert}`), "a");
+      expect(await names(await open(plugin, `${local}&store=both`))).toEqual(["a"]);
+    });
+
+    test("a certificate from an unknown authority is refused", async () => {
+      await expect(open(plugin, `${database.address}?tls=true`)).rejects.toThrow(/self-signed/);
+    });
+
+    test("a certificate for another name is refused", async () => {
+      const address = `${database.address.replace("127.0.0.1", "localhost")}?tls=true&ca=${cert}`;
+      await expect(open(plugin, address)).rejects.toThrow(/does not match/);
+    });
+
+    test("a missing database is not_found", async () => {
+      const opening = open(plugin, `${database.address}_missing`);
+      await expect(opening).rejects.toMatchObject({ code: "not_found" });
+    });
+  });
+}

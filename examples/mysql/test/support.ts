@@ -1,0 +1,92 @@
+/** The servers and plugins that these tests run on. */
+
+import type { BackendPlugin, StoreBackend, StoreOpenOptions } from "@engenho/sdk";
+import type { SqlPlugin } from "@engenho/sdk/sql";
+import {
+  type FoundServer,
+  mariadb,
+  mysql,
+  postgres,
+  serverForTests,
+  startMysql,
+  startPostgres,
+} from "@engenho/testbed";
+import { onTestFinished } from "vitest";
+import { plugin as mysqlPlugin } from "../src/plugin.ts";
+import { plugin as postgresPlugin } from "./postgres-plugin.ts";
+
+export const isSoak = process.env["SOAK"] === "true";
+export const patiently = { timeout: 60_000 };
+
+/** What the servers have in common. */
+export interface Database extends AsyncDisposable {
+  readonly port: number;
+  readonly address: string;
+  readonly socketPath: string;
+  sql(text: string): Promise<unknown>;
+  restart(): Promise<void>;
+  close(): Promise<void>;
+}
+
+interface System {
+  readonly name: string;
+  readonly plugin: SqlPlugin;
+  readonly server: FoundServer | undefined;
+  /** Without the paths of a certificate and its key, the server has its default settings. */
+  readonly start: (server: FoundServer, tls?: { cert: string; key: string }) => Promise<Database>;
+}
+
+export const onMysql: System = {
+  name: "MySQL",
+  plugin: mysqlPlugin,
+  server: await serverForTests(mysql),
+  start: (server, tls) =>
+    startMysql(server, tls && [`--ssl-cert=${tls.cert}`, `--ssl-key=${tls.key}`]),
+};
+
+export const onPostgres: System = {
+  name: "PostgreSQL",
+  plugin: postgresPlugin,
+  server: await serverForTests(postgres),
+  async start(server, tls) {
+    const settings = tls ? { ssl: "on", ssl_cert_file: tls.cert, ssl_key_file: tls.key } : {};
+    const database = await startPostgres(server, { settings });
+    return { ...database, socketPath: `${database.socketDirectory}/.s.PGSQL.${database.port}` };
+  },
+};
+
+export const systems: readonly System[] = [
+  onMysql,
+  ...(isSoak ? [{ ...onMysql, name: "MariaDB", server: await serverForTests(mariadb) }] : []),
+  onPostgres,
+];
+
+/** The store is closed when the test ends. */
+export async function open(
+  plugin: BackendPlugin,
+  address: string,
+  options: Partial<StoreOpenOptions> = {},
+): Promise<StoreBackend> {
+  const location = plugin.parse(address, { base: ".", environment: {} });
+  const store = await location.open({ create: true, defaultNamespace: "default", ...options });
+  onTestFinished(() => store.close());
+  return store;
+}
+
+export function manifest(name: string, value = ""): string {
+  return JSON.stringify({
+    apiVersion: "v1",
+    kind: "ConfigMap",
+    metadata: { name },
+    data: { value },
+  });
+}
+
+export function put(store: StoreBackend, name: string, value = ""): Promise<unknown> {
+  return store.apply("json", Buffer.from(manifest(name, value)));
+}
+
+export async function names(store: StoreBackend): Promise<readonly string[]> {
+  const { items } = await store.list("ConfigMap", "default", "native");
+  return items.map((item) => item.ref.name);
+}

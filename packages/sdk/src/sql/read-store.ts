@@ -1,0 +1,83 @@
+/** Reads one store's entries and log. */
+
+import type { LoadedStore, LogRecord, Position, StoredEntry } from "../backend/index.ts";
+import type { Revision } from "../contract/index.ts";
+import { readHead, type Store } from "./head.ts";
+import { partBytes, partRows, partsOf } from "./parts.ts";
+import {
+  checkPrimary,
+  entryOf,
+  integerOf,
+  primaryColumn,
+  referenceOf,
+  revisionOf,
+  type Row,
+  textOf,
+} from "./rows.ts";
+import { type Session, transferMs } from "./session.ts";
+
+/** How many entries' sizes one statement returns. */
+const listedRows = 8 * partRows;
+
+/** Needs no snapshot: the head is read first, so the log has whatever changes during the load. */
+export async function loadStore(session: Session, store: Store): Promise<LoadedStore> {
+  const { position, commitId } = await readHead(session, store);
+  const entries: StoredEntry[] = [];
+  let after = "";
+  let listed: readonly Row[];
+  do {
+    listed = await session.select(
+      `SELECT id, envelope_bytes FROM engenho_sql_entries WHERE store_id = ? AND id > ?
+       ORDER BY id LIMIT ${listedRows}`,
+      [store.id, after],
+    );
+    const parts = partsOf(store.system, listed, (row) => Number(integerOf(row, "envelope_bytes")));
+    for (const { items, bytes } of parts) {
+      const last = textOf(items.at(-1) ?? {}, "id");
+      const rows = await session.select(
+        `SELECT ref, revision, envelope FROM engenho_sql_entries
+         WHERE store_id = ? AND id > ? AND id <= ?`,
+        [store.id, after, last],
+        transferMs(bytes),
+      );
+      for (const row of rows) entries.push(entryOf(row, textOf(row, "revision") as Revision));
+      after = last;
+    }
+  } while (listed.length === listedRows);
+  return { position, commitId, entries };
+}
+
+/** Finds the end of the page first, so that the server reads no envelope beyond it. */
+export async function readLog(
+  session: Session,
+  { system, id }: Store,
+  after: Position,
+): Promise<readonly LogRecord[]> {
+  const later = "FROM engenho_sql_log WHERE store_id = ? AND pos > ?";
+  const rows = await session.select(
+    `SELECT pos, commit_id, previous_pos, previous_commit_id, ref, envelope, ${primaryColumn(system)}
+     ${later} AND pos <= (
+       SELECT MAX(pos) FROM (SELECT pos, start_byte ${later} ORDER BY pos LIMIT ${partRows}) AS sizes
+       WHERE start_byte < (SELECT start_byte ${later} ORDER BY pos LIMIT 1) + ${partBytes(system)})
+     ORDER BY pos`,
+    [id, after, id, after, id, after],
+  );
+  return rows.map(recordOf);
+}
+
+function recordOf(row: Row): LogRecord {
+  checkPrimary(row);
+  const position = integerOf(row, "pos");
+  const commitId = textOf(row, "commit_id");
+  return {
+    position,
+    commitId,
+    previous: integerOf(row, "previous_pos"),
+    previousCommitId: textOf(row, "previous_commit_id"),
+    changes: [
+      row["envelope"] === null
+        ? { type: "remove", ref: referenceOf(row) }
+        : { type: "put", entry: entryOf(row, revisionOf(position, commitId)) },
+    ],
+  };
+}

@@ -1,0 +1,159 @@
+/** One connection through the author's client, from its login to its first failure. */
+
+import { readFile } from "node:fs/promises";
+import { connect, type Socket } from "node:net";
+import { clearImmediate, setImmediate } from "node:timers";
+import { orReason } from "../backend/async/unless-aborted.ts";
+import { BackendError } from "../contract/index.ts";
+import { invalidAddress } from "../plugin/index.ts";
+import type { Settings } from "./address.ts";
+import { pluginBug, SqlError, unavailable } from "./errors.ts";
+import { checkPrimary, primaryColumn, type Row } from "./rows.ts";
+import type { SqlConnection, SqlLogin, SqlSystem, SqlValue } from "./sql-system.ts";
+
+/** Timers fire at once when their delay is larger than this. */
+const maxTimerMs = 2 ** 31 - 1;
+
+/** The extra time for a statement that moves this many bytes: a second for each megabyte. */
+export function transferMs(bytes: number | bigint): number {
+  return Math.ceil(Number(bytes) / 1_000);
+}
+
+export class Session {
+  /** How many calls have succeeded. */
+  replies = 0;
+  readonly #system: SqlSystem;
+  readonly #settings: Settings;
+  readonly #ending = new AbortController();
+  #client: SqlConnection | undefined;
+  #socket: Socket | undefined;
+
+  constructor(system: SqlSystem, settings: Settings) {
+    this.#system = system;
+    this.#settings = settings;
+  }
+
+  get hasEnded(): boolean {
+    return this.#ending.signal.aborted;
+  }
+
+  async logIn(): Promise<void> {
+    const { host, port, socketPath, user, password, database, parameters } = this.#settings;
+    const tls = await readTlsOptions(this.#settings);
+    await this.#call(async () => {
+      this.#client = await this.#system.connect({
+        openSocket: () => this.#openSocket(),
+        host,
+        port,
+        socketPath,
+        user,
+        password,
+        database,
+        tls,
+        parameters,
+        signal: this.#ending.signal,
+      });
+      if (this.hasEnded) void this.#logOut();
+    });
+    if (typeof this.#client?.query !== "function" || typeof this.#client.close !== "function")
+      throw pluginBug("connect must return an object with the functions query and close");
+    if (tls !== undefined) this.#forbidPlainText();
+    for (const statement of this.#system.session) await this.execute(statement);
+    // A privileged user could create tables even on a replica.
+    const [row] = await this.select(`SELECT ${primaryColumn(this.#system)}`);
+    checkPrimary(row);
+  }
+
+  /** @param extraMs How much longer than the address's timeout the statement may take. */
+  execute(sql: string, values: SqlValue[] = [], extraMs = 0): Promise<unknown> {
+    return this.#call(async () => await this.#client?.query(sql, values), extraMs);
+  }
+
+  async select(sql: string, values: SqlValue[] = [], extraMs = 0): Promise<readonly Row[]> {
+    const rows = await this.execute(sql, values, extraMs);
+    if (!Array.isArray(rows)) throw pluginBug("query must return an array of rows for a SELECT");
+    return rows as Row[];
+  }
+
+  /** Fails the running call. The server rolls back a transaction that has not committed. */
+  end(reason: unknown = unavailable("the connection was closed: try again")): void {
+    if (this.hasEnded) return;
+    void this.#logOut();
+    this.#ending.abort(reason);
+    // Some clients send their logout in the next turn. Without it, servers log a lost client.
+    setImmediate(() => this.#socket?.destroy());
+  }
+
+  async #call<Result>(send: () => Promise<Result>, extraMs = 0): Promise<Result> {
+    const { signal } = this.#ending;
+    const limitMs = Math.min(this.#settings.timeoutMs + extraMs, maxTimerMs);
+    let lastChance: NodeJS.Immediate | undefined;
+    const timer = setTimeout(() => {
+      const reason = `the server did not answer within ${limitMs} ms: check it, or raise the address's timeout`;
+      // If this process was busy, the reply may be waiting to be read.
+      lastChance = setImmediate(() => this.end(unavailable(reason)));
+    }, limitMs);
+    try {
+      signal.throwIfAborted();
+      const result = await orReason(send(), signal);
+      this.replies++;
+      return result;
+    } catch (error) {
+      throw BackendError.is(error) ? error : new SqlError(this.#system, error);
+    } finally {
+      clearTimeout(timer);
+      clearImmediate(lastChance);
+    }
+  }
+
+  #openSocket(): Socket {
+    this.#ending.signal.throwIfAborted();
+    // On a second connection, the rest of a transaction would commit statement by statement.
+    if (this.#socket !== undefined) throw unavailable("the client has tried to reconnect");
+    const { host, port, socketPath: path } = this.#settings;
+    const socket = connect(path === undefined ? { host, port, noDelay: true } : { path });
+    // Node sets this only for a name. If a client starts TLS without passing the host, as mysql2
+    // does for an IP address, Node would otherwise verify the certificate for "localhost".
+    Object.assign(socket, { _host: host });
+    let reason = new Error("the server has closed the connection");
+    socket.on("error", (error) => (reason = error));
+    // The client gets a turn to report the server's last message, which says more.
+    socket.on("close", () => setImmediate(() => this.end(reason)));
+    this.#socket = socket;
+    return socket;
+  }
+
+  /** TLS takes over the socket's handle, so only a client without TLS still writes to it. */
+  #forbidPlainText(): void {
+    if (this.#socket === undefined) return;
+    this.#socket.write = () => {
+      const bug = pluginBug("the address asks for TLS, but connect has logged in without it");
+      queueMicrotask(() => this.end(bug));
+      return false;
+    };
+  }
+
+  async #logOut(): Promise<void> {
+    try {
+      await this.#client?.close();
+    } catch {
+      // The connection is already broken.
+    }
+  }
+}
+
+/** Reads the files for each login, so that renewed certificates need no restart. */
+async function readTlsOptions({ host, tls }: Settings): Promise<SqlLogin["tls"]> {
+  if (tls === undefined) return undefined;
+  const contents: Record<string, string> = {};
+  for (const [name, path] of Object.entries(tls)) {
+    const text = await readFile(path, "utf8").catch(({ code }: NodeJS.ErrnoException) => {
+      throw invalidAddress(`the ${name} file cannot be read (${code}): check its path`);
+    });
+    // With an empty `ca`, Node would trust the public authorities instead.
+    if (!text.includes("-----BEGIN "))
+      throw invalidAddress(`the ${name} file is not in PEM format: check its path`);
+    contents[name] = text;
+  }
+  return { ...contents, host, rejectUnauthorized: true };
+}

@@ -1,0 +1,81 @@
+/** Puts the driver of one handle together. */
+
+import { batchWrites, type Driver, type LogHead, withPolling } from "../backend/index.ts";
+import { BackendError } from "../contract/index.ts";
+import type { Settings } from "./address.ts";
+import { Connection } from "./connection.ts";
+import { lockHead, readHead, type Store } from "./head.ts";
+import { partBytes, partRows } from "./parts.ts";
+import { prepareStore } from "./prepare-store.ts";
+import { loadStore, readLog } from "./read-store.ts";
+import { idOf } from "./rows.ts";
+import type { Session } from "./session.ts";
+import type { SqlSystem } from "./sql-system.ts";
+import { trimEveryMs } from "./trim-log.ts";
+import { replaceStore, writeBatch } from "./write-store.ts";
+
+export function createSqlDriver(system: SqlSystem, settings: Settings, create: boolean): Driver {
+  const store: Store = { system, id: idOf(settings.store) };
+  // Two connections, so that a read never waits for a commit.
+  const forReads = new Connection(system, settings);
+  const forWrites = new Connection(system, settings);
+  const trimming = setInterval(trimQuietStore, trimEveryMs).unref();
+  let isPrepared = false;
+  let hasWritten = false;
+  /** The error of a commit that may still be on its way. */
+  let lostCommit: BackendError | undefined;
+
+  async function write<Result>(work: (session: Session) => Promise<Result>): Promise<Result> {
+    hasWritten = true;
+    try {
+      return await forWrites.transaction(work);
+    } catch (error) {
+      if (BackendError.is(error) && error.outcome === "unknown") lostCommit = error;
+      throw error;
+    }
+  }
+
+  /** Every batch trims too, and reports a failure to its callers. */
+  function trimQuietStore(): void {
+    if (!hasWritten) return;
+    forWrites.transaction((session) => writeBatch(session, store, [])).catch(() => {});
+  }
+
+  /**
+   * The SDK asks this to learn the outcome of a failed write, so that outcome must be final. A
+   * transaction has the head's lock until it is.
+   */
+  async function latest(session: Session): Promise<LogHead> {
+    const awaited = lostCommit;
+    if (awaited === undefined) return await readHead(session, store);
+    const head = await lockHead(session, store);
+    if (lostCommit === awaited) lostCommit = undefined;
+    return head;
+  }
+
+  return withPolling(
+    {
+      async load(signal) {
+        if (!isPrepared) await prepareStore(forReads, system, settings, create);
+        isPrepared = true;
+        return await forReads.run((session) => loadStore(session, store), signal);
+      },
+      ...batchWrites((batch) => write((session) => writeBatch(session, store, batch)), {
+        maxWrites: partRows,
+        maxBytes: partBytes(system),
+      }),
+      replaceAll: (entries) => write((session) => replaceStore(session, store, entries)),
+      maxEnvelopeBytes: system.maxEnvelopeBytes,
+      async close() {
+        clearInterval(trimming);
+        await Promise.all([forReads.close(), forWrites.close()]);
+      },
+    },
+    {
+      latest: (signal) => forReads.run(latest, signal),
+      readAfter: (position, signal) =>
+        forReads.run((session) => readLog(session, store, position), signal),
+      pollMs: settings.pollMs,
+    },
+  );
+}
