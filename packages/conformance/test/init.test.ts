@@ -68,6 +68,32 @@ describe("conformance init", () => {
     expect(manifest).toMatchObject({ name: "engenho-backend-redis-streams" });
   });
 
+  test("without --from, lists the starts", async () => {
+    const { stdout } = await runHere(["init", place, "--name", "new"]);
+    const listed = [...stdout.matchAll(/^ +--from (\S+) +\w+/gm)].map(([, name]) => name);
+    expect(listed).toEqual(["sql", "object-store", "log", "map"]);
+  });
+
+  test("--from sql writes the MySQL example", async () => {
+    expect((await runHere(["init", place, "--name=mysql", "--from=sql"])).status).toBe(0);
+    const [written, example] = [place, join(import.meta.dirname, "../../../examples/mysql")].map(
+      (directory) => ({
+        source: readFileSync(join(directory, "src/plugin.ts"), "utf8"),
+        needs: JSON.parse(readFileSync(join(directory, "package.json"), "utf8")).dependencies,
+      }),
+    );
+    expect(written).toEqual(example);
+    expect(written?.source.trimEnd().split("\n").length).toBeLessThanOrEqual(50);
+    expect(filesIn(join(place, "src"))).toEqual(["index.ts", "plugin.ts"]);
+  });
+
+  test.for(["map", "sql"])("the workflow of %s makes one default run", async (start) => {
+    await runHere(["init", place, "--name=new", "--from", start]);
+    const workflow = readFileSync(join(place, ".github/workflows/conformance.yml"), "utf8");
+    const runs = workflow.match(/npm (test|run conformance).*/g);
+    expect(runs).toEqual([expect.stringContaining(" --no-full ")]);
+  });
+
   test("--name gives a package in a directory of another name a scope", async () => {
     const directory = join(place, "packages/anything");
     const { status } = await runHere(["init", directory, "--name", "@acme/redis"]);
@@ -100,7 +126,7 @@ describe("conformance init", () => {
 
   test.each([
     [["init"], "no directory given"],
-    [["init", "a", "--from", "sql"], "--from must be map, log or object-store"],
+    [["init", "a", "--from", "mysql"], "--from must be sql, object-store, log or map"],
     [["init", "a", "b"], "one directory at a time: what is b?"],
     [["init", "/dev/null/x"], "/dev/null/x cannot be used: "],
     [["init", "package.json", "--name", "x"], "package.json cannot be used: "],

@@ -24,9 +24,8 @@ jobs:
       # Needs a committed package-lock.json.
       - run: npm ci
       - run: npm run check
-      # GitHub sets CI=true, so the suite runs at full size.
-      - run: npm test
-      - run: npm run conformance -- --report reports
+      # GitHub sets CI=true, which would select the much longer --full.
+      - run: npm run conformance -- --no-full --report reports
       - uses: actions/upload-artifact@v4
         if: always()
         with:

@@ -7,22 +7,25 @@ import { readOptions } from "../read-options.ts";
 import type { Subcommand } from "../subcommand.ts";
 import { kitSource } from "./kit-source.ts";
 import { checkPackageName, pluginPrefix, schemeFor } from "./package-name.ts";
-import { type Project, scaffold, starts } from "./scaffold.ts";
+import { type Project, scaffold } from "./scaffold.ts";
 import { scaffoldProgram } from "./scaffold-program.ts";
+import { starts } from "./starts.ts";
+
+const startLines = align(starts.map(({ name, purpose }) => [`  --from ${name}`, purpose]));
 
 const help = `Usage: conformance init <directory> [options]
 
-Creates a plugin package for a new backend: a driver, a plugin, a subject, tests and a CI workflow.
-It passes the suite unchanged; then replace the driver's storage with your system. The directory
-must be empty or missing.
+Creates a plugin package for a new backend: its sources, a subject, tests and a CI workflow.
+It passes the suite unchanged; then adapt it to your system. The directory must be empty or missing.
 
 For the directory redis, the package is engenho-backend-redis and its addresses start with redis:.
 The commands find an installed package by that name.
 
+Choose the start for your kind of system:
+${startLines.join("\n")}
+
 Options:
-  --from START     map (default): a store for one process, in a Map
-                   log: a shared store for a database with transactions, in SQLite
-                   object-store: a shared store for a service like S3, in a directory
+  --from START     one of the starts above (default: map)
   --name NAME      another package name, such as @acme/redis; users then pass --backend
   --language NAME  typescript (default), or python or go for a driver program instead of a package
   --help           print this`;
@@ -49,14 +52,19 @@ export const init: Subcommand = {
       for (const line of await scaffoldProgram(path, values.language)) terminal.line(line);
       return 0;
     }
-    const start = starts.find((one) => one === (values.from ?? "map"));
-    if (start === undefined) throw new UsageError("--from must be map, log or object-store");
+    const start = starts.find((one) => one.name === (values.from ?? "map"));
+    if (start === undefined) throw new UsageError("--from must be sql, object-store, log or map");
     const given = checkPackageName(values.name ?? basename(directory));
     const scheme = schemeFor(given);
     const name = checkPackageName(values.name ?? pluginPrefix + scheme);
     const project = { name, scheme, start, kit: kitSource(directory) };
     await scaffold(directory, project);
     for (const line of nextSteps(project, path)) terminal.line(line);
+    if (values.from === undefined) {
+      const advice =
+        "This is the map start. If another fits your system, run init on a new directory:";
+      for (const line of ["", advice, ...startLines]) terminal.line(line);
+    }
     return 0;
   },
 };
@@ -68,18 +76,18 @@ const options = {
   help: { type: "boolean", short: "h" },
 } as const;
 
-function nextSteps({ name, scheme, kit }: Project, directory: string): string[] {
+function nextSteps({ name, scheme, start, kit }: Project, directory: string): string[] {
   const files = [
-    ["src/driver.ts", "reads and writes your system: start here"],
-    ["src/open.ts", "the factory, and the capabilities that the backend declares"],
-    ["src/plugin.ts", `parses ${scheme}: addresses for the commands`],
+    ...Object.entries(start.sources),
     ["conformance.ts", "tells the suite how to open a store"],
   ];
+  const address = `${scheme}:${start.server ?? "demo"}`;
   const commands = [
     ...kit.preparation,
     ...(resolve(directory) === process.cwd() ? [] : [`cd ${shellQuote(directory)}`]),
     "npm install",
-    "npm run conformance",
+    ...(start.server === undefined ? [] : [`export TEST_ADDRESS=${address}`]),
+    "npm run conformance -- --quick",
   ];
   const backend = shellQuote(`${scheme}=${resolve(directory, "src/index.ts")}`);
   return [
@@ -93,6 +101,6 @@ function nextSteps({ name, scheme, kit }: Project, directory: string): string[] 
     "Commit everything, with package-lock.json: the CI workflow installs from it.",
     "",
     "To use it with kubectl, run this in a project that has the engenho command:",
-    `  npx engenho serve ${scheme}:demo --backend ${backend}`,
+    `  npx engenho serve ${address} --backend ${backend}`,
   ];
 }

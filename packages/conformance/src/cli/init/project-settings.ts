@@ -1,6 +1,7 @@
 /** The configuration files of a new package. */
 
 import type { KitSource } from "./kit-source.ts";
+import type { Start } from "./starts.ts";
 
 /** The tool versions that this repository is tested with. A test keeps them in step. */
 export const toolVersions: Readonly<Record<string, string>> = {
@@ -9,7 +10,7 @@ export const toolVersions: Readonly<Record<string, string>> = {
   vitest: "5.1.1",
 };
 
-export function packageJson(name: string, kit: KitSource): object {
+export function packageJson(name: string, start: Start, kit: KitSource): object {
   const tools = Object.entries(toolVersions).map(([tool, version]) => [tool, `^${version}`]);
   return {
     name,
@@ -26,6 +27,7 @@ export function packageJson(name: string, kit: KitSource): object {
       prepare: "npm run build",
       test: "vitest run",
     },
+    dependencies: start.dependencies,
     // Optional, because the commands supply their own copy if the project has none.
     peerDependencies: { "@engenho/sdk": "*" },
     peerDependenciesMeta: { "@engenho/sdk": { optional: true } },

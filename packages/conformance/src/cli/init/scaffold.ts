@@ -8,28 +8,23 @@ import { makeReportDirectory as makeDirectory } from "../../report/write-reports
 import type { KitSource } from "./kit-source.ts";
 import { pascalCase } from "./package-name.ts";
 import { packageJson, tsconfig, tsconfigBuild } from "./project-settings.ts";
-
-/** What a new driver is built on. Files in `templates/<start>` replace those of the Map. */
-export const starts = ["map", "log", "object-store"] as const;
+import type { Start } from "./starts.ts";
 
 /** What varies between new packages. */
 export interface Project {
   readonly name: string;
   readonly scheme: string;
-  readonly start: (typeof starts)[number];
+  readonly start: Start;
   readonly kit: KitSource;
 }
 
 /**
- * Maps files in `templates/backend` to their destinations. npm would not publish a `.gitignore`.
+ * Maps the files of every start to their destinations. npm would not publish a `.gitignore`.
  */
 const templates: Readonly<Record<string, string>> = {
   "README.md": "README.md",
   "conformance.ts": "conformance.ts",
-  "src/driver.ts": "src/driver.ts",
   "src/index.ts": "src/index.ts",
-  "src/plugin.ts": "src/plugin.ts",
-  "src/open.ts": "src/open.ts",
   "vitest.ts": "conformance.test.ts",
   "workflow.yml": ".github/workflows/conformance.yml",
   gitignore: ".gitignore",
@@ -40,13 +35,14 @@ const templates: Readonly<Record<string, string>> = {
  * contains anything but `.git`, or cannot be written.
  */
 export async function scaffold(directory: string, project: Project): Promise<void> {
-  const { name, kit } = project;
+  const { name, start, kit } = project;
   refuseNonEmpty(directory);
   const files: readonly (readonly [string, string | Uint8Array])[] = [
-    ["package.json", json(packageJson(name, kit))],
+    ["package.json", json(packageJson(name, start, kit))],
     ["tsconfig.json", json(tsconfig)],
     ["tsconfig.build.json", json(tsconfigBuild)],
     ...Object.entries(templates).map(([from, to]) => [to, filledIn(from, project)] as const),
+    ...Object.keys(start.sources).map((path) => [path, filledIn(path, project)] as const),
     ...kit.files,
   ];
   try {
@@ -80,7 +76,7 @@ export function refuseNonEmpty(directory: string): void {
 function filledIn(template: string, { name, scheme, start }: Project): string {
   // The relative path is the same from `src` and from `dist`.
   const common = new URL(`../../../templates/backend/${template}`, import.meta.url);
-  const own = new URL(`../../../templates/${start}/${template}`, import.meta.url);
+  const own = new URL(`../../../templates/${start.name}/${template}`, import.meta.url);
   return readFileSync(existsSync(own) ? own : common, "utf8")
     .replaceAll("MyBackend", pascalCase(scheme))
     .replaceAll(/(engenho-backend-)?my-backend/g, (_, prefix) => (prefix ? name : scheme));

@@ -1,0 +1,36 @@
+/** What a new package can start from. Files in `templates/<name>` replace the common ones. */
+
+export interface Start {
+  /** The value of `--from`. */
+  readonly name: string;
+  /** The kind of system that it is for. */
+  readonly purpose: string;
+  /** The files that an author changes, and the job of each. */
+  readonly sources: Readonly<Record<string, string>>;
+  readonly dependencies?: Readonly<Record<string, string>>;
+  /** If it needs a server: an example of what follows the scheme in an address. */
+  readonly server?: string;
+}
+
+const driverSources = {
+  "src/driver.ts": "reads and writes your system: start here",
+  "src/open.ts": "the factory, and the capabilities that the backend declares",
+  "src/plugin.ts": "parses addresses for the commands",
+};
+
+export const starts: readonly Start[] = [
+  {
+    name: "sql",
+    purpose: "a SQL server, such as MySQL, MariaDB or PostgreSQL",
+    sources: { "src/plugin.ts": "the login and the dialect, for MySQL and MariaDB: start here" },
+    dependencies: { mysql2: "^3.27.0" },
+    server: "//user@127.0.0.1/database",
+  },
+  {
+    name: "object-store",
+    purpose: "a service like S3, which can create an object if its key is free",
+    sources: driverSources,
+  },
+  { name: "log", purpose: "any other shared database with transactions", sources: driverSources },
+  { name: "map", purpose: "a system that only one process uses at a time", sources: driverSources },
+];
