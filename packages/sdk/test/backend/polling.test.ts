@@ -1,6 +1,7 @@
 /** `withPolling` makes a change stream from a log that can only be read. */
 
 import {
+  BackendError,
   createBackend,
   type LogRecord,
   type PolledLog,
@@ -173,4 +174,24 @@ test("an outage ends with the first poll that succeeds", async () => {
 test("a position that is a number is refused at open", async () => {
   const error = await failure(open({ latest: async () => 0 as never }));
   expect(error.reason).toMatch(/latest must provide a position as a bigint/);
+});
+
+test("the first successful poll ends an outage, also soon after another one", async () => {
+  let isRefused = false;
+  await using store = await open({
+    async latest() {
+      if (isRefused) throw new BackendError("permission_denied", "the login was refused");
+      return latest();
+    },
+  });
+  for (const name of ["a", "b"]) {
+    isRefused = true;
+    driver.wake();
+    await settle();
+    await clock.move(100);
+    expect(await failure(store.apply("native", body(name)))).toMatchObject({ outcome: "none" });
+    isRefused = false;
+    await clock.move(1_000);
+    await store.apply("native", body(name));
+  }
 });

@@ -256,6 +256,7 @@ export class ChangeStream {
     this.#incidents.from = this.#received;
     await this.#connection.open(this.#driver, this.#received);
     this.#outage.following();
+    if (this.#connection.isProven && this.#staged === undefined) this.#outage.proven();
     this.#liveness.reconnected();
   }
 

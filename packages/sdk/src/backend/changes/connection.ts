@@ -16,6 +16,9 @@ const changesPerTurn = 250;
 /** The event that ends a stream that has lost changes. */
 export type Gap = FeedEvent & { readonly type: "gap" };
 
+/** Streams whose first poll has succeeded. Others may open without reaching the system. */
+export const provenStreams: WeakSet<AsyncIterable<FeedEvent>> = new WeakSet();
+
 /**
  * Lasts from one call of `changes` to the end of its iteration. After `abort`, nothing waits for
  * the driver any more.
@@ -33,6 +36,11 @@ export class Connection {
   /** Aborted when the connection is abandoned. */
   get signal(): AbortSignal {
     return this.#controller.signal;
+  }
+
+  /** Whether opening it has shown that the stream works. */
+  get isProven(): boolean {
+    return this.#events !== undefined && provenStreams.has(this.#events);
   }
 
   /** Makes every pending step reject with this cause. */

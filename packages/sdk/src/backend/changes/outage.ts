@@ -24,7 +24,7 @@ export interface OutageParts {
 /**
  * An outage normally ends when a connection opens. If connections open and then fail, they count as
  * one long outage, which ends only when a connection is proven: it delivers an event, ends without
- * an error, or stays open for half of `timeoutMs`.
+ * an error, begins with a successful poll, or stays open for half of `timeoutMs`.
  */
 export class Outage {
   readonly #lifecycle: Lifecycle;

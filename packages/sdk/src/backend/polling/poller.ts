@@ -3,6 +3,7 @@
 import type { Clock } from "../async/clock.ts";
 import { Timeout } from "../async/timeout.ts";
 import { orReason } from "../async/unless-aborted.ts";
+import { provenStreams } from "../changes/connection.ts";
 import type { FeedEvent, Position } from "../feed-event.ts";
 
 /** The result of one poll. */
@@ -51,7 +52,10 @@ export class Poller {
   async connect(from: Position, signal: AbortSignal): Promise<AsyncIterable<FeedEvent>> {
     const wakeUps = this.#wakeUps;
     const page = await this.#poll({ after: from, isWoken: false, signal });
-    return this.#events(from, page, wakeUps, signal);
+    const events = this.#events(from, page, wakeUps, signal);
+    // A page with events is judged by them.
+    if (page.events.length === 0) provenStreams.add(events);
+    return events;
   }
 
   /** Yields the events after a position, until a gap or until the signal is aborted. */
