@@ -12,6 +12,7 @@ import {
 import type { Settings } from "./client/address.ts";
 import { Connection } from "./client/connection.ts";
 import { Dialer } from "./client/dialer.ts";
+import { Notifier } from "./notifier.ts";
 import { prepareStore } from "./prepare-store.ts";
 import { positionOf } from "./rows.ts";
 import { StoreReader } from "./store-reader.ts";
@@ -44,12 +45,18 @@ function createDriver(settings: Settings, create: boolean): Driver {
   const forWrites = new Connection(dialer, settings.timeoutMs);
   const reader = new StoreReader(forReads, settings);
   const writer = new StoreWriter(forWrites, settings);
+  const notifier = new Notifier(forReads, `${writer.id} ${settings.store}`);
   // Every commit trims too, and reports a failure to its caller.
   const trimming = setInterval(() => void writer.trim().catch(() => {}), trimEveryMs).unref();
   let isPrepared = false;
 
   function notified(payload: string): void {
     if (payload.endsWith(` ${settings.store}`) && !payload.startsWith(writer.id)) driver.wake();
+  }
+
+  function announce<T>(committed: T): T {
+    if (settings.listen) notifier.notify();
+    return committed;
   }
 
   /** The other connection is probably dead too. A write on it would have an unknown outcome. */
@@ -65,10 +72,11 @@ function createDriver(settings: Settings, create: boolean): Driver {
         isPrepared = true;
         return await reader.load(signal).catch(readFailed);
       },
-      ...batchWrites((writes) => writer.writeMany(writes)),
-      replaceAll: (entries) => writer.replaceAll(entries),
+      ...batchWrites((writes) => writer.writeMany(writes).then(announce)),
+      replaceAll: (entries) => writer.replaceAll(entries).then(announce),
       async close() {
         clearInterval(trimming);
+        await notifier.close();
         await Promise.all([forReads.close(), forWrites.close()]);
       },
     },

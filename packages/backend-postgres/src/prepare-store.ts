@@ -55,9 +55,13 @@ async function findStore(
        ${definitions(schema)}`,
     );
   }
-  const [format] = await connection.query<{ version: number }>(
+  const [format] = await connection.query<{ version: number | null }>(
     `SELECT max(version) AS version FROM ${schema}.engenho_format`,
   );
+  if (format?.version === null) {
+    const reason = `the table ${schema}.engenho_format is empty, as during a restore: let that finish, or repeat it`;
+    throw new BackendError("unavailable", reason);
+  }
   if (format?.version !== schemaVersion) {
     const problem = `the schema ${schema} has version ${format?.version}, and this release supports version ${schemaVersion}`;
     throw new BackendError("unsupported", `${problem}: upgrade @engenho/backend-postgres`);

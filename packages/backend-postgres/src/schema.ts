@@ -1,6 +1,6 @@
 /** The tables, and the procedure that commits a batch in one round trip. */
 
-import { escapeIdentifier } from "pg";
+import { escapeIdentifier, escapeLiteral } from "pg";
 import { channel } from "./client/connection.ts";
 
 /** The version of the format, as docs/formats.md describes it. */
@@ -14,7 +14,8 @@ export const clockPosition = "(extract(epoch FROM clock_timestamp()) * 1000000):
 
 /**
  * Returns the SQL that creates the backend's tables, for an administrator to run. It is needed only
- * if the store's own role may not create them. Running it again changes nothing.
+ * if the store's own role may not create them. Running it again changes no data. It repairs a
+ * schema that was renamed, and turns on compression in one that an earlier release created.
  *
  * @example
  * console.log(postgresSchemaSql({ writer: "shop", reader: "backup" }));
@@ -94,9 +95,7 @@ CREATE TABLE IF NOT EXISTS ${schema}.engenho_staged (
   PRIMARY KEY (store, commit_id, key_hash)
 );
 
--- Compression would run while the store is locked.
-ALTER TABLE ${schema}.engenho_entries ALTER envelope SET STORAGE EXTERNAL;
-ALTER TABLE ${schema}.engenho_log ALTER envelope SET STORAGE EXTERNAL;
+DO $${tag}$${compressionBlock(schema)}$${tag}$;
 
 -- A procedure, unlike a function, chooses its isolation level and commits without the client.
 -- "envelopes" is cut up by "sizes", where NULL is a removal. "staged" is the size of a restore.
@@ -110,10 +109,45 @@ CREATE TABLE IF NOT EXISTS ${schema}.engenho_format (version integer PRIMARY KEY
 INSERT INTO ${schema}.engenho_format VALUES (${schemaVersion}) ON CONFLICT DO NOTHING;`;
 }
 
+/** A text that the procedure has only if it was defined for a schema of this name. */
+export function procedureMark(schema: string): string {
+  return `old_head ${schema}.engenho_stores;`;
+}
+
+/**
+ * Compression runs while the store is locked, so it uses lz4 if the server has it. ALTER TABLE
+ * blocks writers while it waits for readers, so it runs only if needed, and soon gives up.
+ */
+function compressionBlock(schema: string): string {
+  return `
+DECLARE
+  has_lz4 boolean := EXISTS (
+    SELECT FROM pg_settings WHERE name = 'default_toast_compression' AND 'lz4' = ANY (enumvals));
+  target regclass;
+BEGIN
+  SET LOCAL lock_timeout = '500ms';
+  FOR target IN
+    SELECT attrelid FROM pg_attribute AS attribute JOIN pg_class ON pg_class.oid = attrelid
+    WHERE relnamespace = ${escapeLiteral(schema)}::regnamespace
+      AND relname IN ('engenho_entries', 'engenho_log', 'engenho_staged') AND attname = 'envelope'
+      AND (attstorage = 'e' OR has_lz4 AND to_json(attribute) ->> 'attcompression' = '')
+    ORDER BY relname
+  LOOP
+    EXECUTE format('ALTER TABLE %s ALTER envelope SET STORAGE EXTENDED', target);
+    IF has_lz4 THEN
+      EXECUTE format('ALTER TABLE %s ALTER envelope SET COMPRESSION lz4', target);
+    END IF;
+  END LOOP;
+EXCEPTION WHEN lock_not_available THEN
+  RAISE WARNING 'the tables are in use, so their compression is unchanged: run this again later';
+END
+`;
+}
+
 function procedureBody(schema: string): string {
   return `
 DECLARE
-  old_head ${schema}.engenho_stores;
+  ${procedureMark(schema)}
   head ${schema}.engenho_stores;
   first_position bigint;
   next_position bigint;

@@ -2,16 +2,25 @@
 
 import { randomBytes } from "node:crypto";
 import { BackendError, type BatchedWrite, type StoredEntry, type Written } from "@engenho/sdk";
-import { escapeIdentifier } from "pg";
+import { escapeIdentifier, escapeLiteral } from "pg";
 import type { Settings } from "./client/address.ts";
 import type { Connection } from "./client/connection.ts";
+import { schemaRenamed } from "./client/errors.ts";
 import { keyOf, revisionOf, storeRemoved } from "./rows.ts";
+import { procedureMark } from "./schema.ts";
 
 /** A restore is uploaded in statements of about this many bytes. */
 const partBytes = 4 * 1024 * 1024;
 
 /** The server gets one more millisecond for this many bytes that it must store. */
 const bytesPerMs = 1_000;
+
+/**
+ * Only a warning shows that no synchronous standby has confirmed a commit. At a higher isolation
+ * level the procedure starts a new transaction, so the setting must then last for the session.
+ */
+const enableWarnings = `set_config('client_min_messages', 'warning',
+  current_setting('transaction_isolation') = 'read committed') IS NOT NULL`;
 
 interface Request {
   readonly commitId: string;
@@ -40,6 +49,9 @@ export class StoreWriter {
   readonly #connection: Connection;
   readonly #settings: Settings;
   readonly #schema: string;
+  /** An SQL condition. The procedure's text names its schema, and a rename does not change that. */
+  readonly #isOwnProcedure: string;
+  readonly #callText: string;
   #commits = 0;
   #fence = 0;
   /** The fence of a request that has failed and might still commit. */
@@ -49,6 +61,13 @@ export class StoreWriter {
     this.#connection = connection;
     this.#settings = settings;
     this.#schema = escapeIdentifier(settings.schema);
+    const procedure = `${this.#schema}.engenho_write_v1`;
+    const definition = `pg_get_functiondef(${escapeLiteral(procedure)}::regproc)`;
+    this.#isOwnProcedure = `strpos(${definition}, ${escapeLiteral(procedureMark(this.#schema))}) > 0`;
+    // These are part of the call, because a role may be unable to change the procedure. Without a
+    // store's name, it changes nothing.
+    const store = `CASE WHEN ${enableWarnings} AND ${this.#isOwnProcedure} THEN $1::text END`;
+    this.#callText = `CALL ${procedure}(${store}, $2, $3, $4, false, $5, $6, $7, $8, $9, $10, NULL)`;
   }
 
   async writeMany(writes: readonly BatchedWrite[]): Promise<readonly (Written | "conflict")[]> {
@@ -117,20 +136,19 @@ export class StoreWriter {
   /** Returns undefined, and has changed nothing, if the store has another fence. */
   async #call(request: Request, fence: number, signal?: AbortSignal): Promise<Commit | undefined> {
     const { commitId, writes = [], staged, raisesFence = false } = request;
-    const { store, listen, timeoutMs } = this.#settings;
+    const { store, timeoutMs } = this.#settings;
     const entries = writes.flatMap(({ entry }) => entry ?? []);
     // The server gives up on the lock before the client does, so that no process is left waiting.
     const lockMs = Math.ceil(timeoutMs * 0.75);
     const [row] = await this.#connection.query<{
       reply: { fence: number | null; commit?: Commit };
     }>(
-      `CALL ${this.#schema}.engenho_write_v1($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, NULL)`,
+      this.#callText,
       [
         store,
         fence,
         raisesFence,
         commitId,
-        listen,
         lockMs,
         staged?.length,
         writes.map(({ ref }) => keyOf(ref)),
@@ -140,9 +158,16 @@ export class StoreWriter {
       ],
       { signal, extraMs: storingMs(staged ?? entries) },
     );
-    if (row === undefined || row.reply.fence === null) throw storeRemoved();
+    if (row === undefined || row.reply.fence === null) throw await this.#whyNoStore(signal);
     this.#fence = row.reply.fence;
     return row.reply.commit;
+  }
+
+  async #whyNoStore(signal: AbortSignal | undefined): Promise<BackendError> {
+    const rows = await this.#connection
+      .query(`SELECT WHERE ${this.#isOwnProcedure}`, [], { signal })
+      .catch(throwAsUnsent);
+    return rows.length > 0 ? storeRemoved() : schemaRenamed(this.#schema);
   }
 
   async #stage(entries: readonly StoredEntry[], commitId: string): Promise<void> {

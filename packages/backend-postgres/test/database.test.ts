@@ -4,7 +4,8 @@ import { createHash } from "node:crypto";
 import { createPostgresBackend, postgresSchemaSql } from "@engenho/backend-postgres";
 import { encodeEnvelope, type Revision } from "@engenho/sdk";
 import { oldestPostgres, type Postgres, serverForTests, startPostgres } from "@engenho/testbed";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { Client } from "pg";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { names, open, patiently, put, ref, server } from "./support.ts";
 
 const servers = [
@@ -38,6 +39,69 @@ describe.skipIf(servers.some(({ found }) => found === undefined)).each(servers)(
       await open(at("schema=newer"));
       await database.sql("UPDATE newer.engenho_format SET version = 2");
       await expect(open(at("schema=newer"))).rejects.toMatchObject({ code: "unsupported" });
+    });
+
+    test("a half restored schema is not taken for a newer one", async () => {
+      await open(at("schema=half"));
+      await database.sql("DELETE FROM half.engenho_format");
+      await expect(open(at("schema=half"))).rejects.toThrow("is empty");
+    });
+
+    test("a write to a renamed schema is refused until the schema's SQL has run again", async () => {
+      await put(await open(at("schema=blue")), "old");
+      await database.sql("ALTER SCHEMA blue RENAME TO green");
+      const green = await open(at("schema=green"));
+      const refusal = { outcome: "none", reason: expect.stringContaining("renamed") };
+      await expect(put(green, "a")).rejects.toMatchObject(refusal);
+      const blue = await open(at("schema=blue"));
+      await expect(put(green, "a")).rejects.toMatchObject(refusal);
+      await expect(green.restore(await blue.snapshot())).rejects.toMatchObject(refusal);
+      await database.sql(postgresSchemaSql({ schema: "green" }));
+      await put(green, "a");
+      expect([await names(blue), await names(green)]).toEqual([[], ["a", "old"]]);
+    });
+
+    test("large values are compressed, in older tables once the schema's SQL has run again", async () => {
+      const store = await open(at("schema=packed"));
+      const storedBytes = async (letter: string): Promise<number> => {
+        await put(store, "a", letter.repeat(12_000));
+        return Number(
+          await database.sql("SELECT pg_column_size(envelope) FROM packed.engenho_entries"),
+        );
+      };
+      expect(await storedBytes("a")).toBeLessThan(1_000);
+      await database.sql("ALTER TABLE packed.engenho_entries ALTER envelope SET STORAGE EXTERNAL");
+      expect(await storedBytes("b")).toBeGreaterThan(12_000);
+      await database.sql(postgresSchemaSql({ schema: "packed" }));
+      expect(await storedBytes("c")).toBeLessThan(1_000);
+    });
+
+    test("the schema's SQL asks for no lock that a backup holds", async () => {
+      await open(at("schema=dumped"));
+      const [backup, administrator] = [new Client(database.address), new Client(database.address)];
+      for (const client of [backup, administrator]) {
+        await client.connect();
+        onTestFinished(() => client.end());
+      }
+      await backup.query("BEGIN; SELECT FROM dumped.engenho_log, dumped.engenho_entries");
+      const severities: unknown[] = [];
+      administrator.on("notice", ({ severity }) => severities.push(severity));
+      await administrator.query(
+        `SET lock_timeout = '1s'; ${postgresSchemaSql({ schema: "dumped" })}`,
+      );
+      expect(severities).not.toContain("WARNING");
+    });
+
+    test("logins slow down while every write fails", async () => {
+      await open(at("store=frozen"));
+      const store = await open(at("store=frozen"), {
+        PGOPTIONS: "--default_transaction_read_only=on",
+      });
+      const startedAt = performance.now();
+      for (const name of many.slice(0, 10))
+        await expect(put(store, name)).rejects.toMatchObject({ outcome: "none" });
+      // This is a lower bound, which a slow machine cannot break.
+      expect(performance.now() - startedAt).toBeGreaterThan(1_500);
     });
 
     test("roles that own nothing work with the printed grants", async () => {
@@ -95,8 +159,9 @@ describe.skipIf(servers.some(({ found }) => found === undefined)).each(servers)(
 
     test("a notification delivers a change without a poll", async () => {
       const idle = await open(at("store=notified&poll=1h"));
-      await put(await open(at("store=notified")), "a");
-      await expect.poll(() => idle.resourceCount(), patiently).toBe(1);
+      const writer = await open(at("store=notified"));
+      for (const name of ["a", "b", "c"]) await put(writer, name);
+      await expect.poll(() => idle.resourceCount(), patiently).toBe(3);
     });
 
     test("the log is trimmed by size and by age, which drops deleted data", async () => {

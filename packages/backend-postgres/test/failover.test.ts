@@ -93,17 +93,47 @@ describe.skipIf(server === undefined)("on a real PostgreSQL", { timeout: 300_000
     }
   });
 
-  test("a commit whose wait for a synchronous standby is cancelled is not acknowledged", async () => {
-    await using primary = await start({ settings: { synchronous_standby_names: "gone" } });
-    await open(primary.address, { PGOPTIONS: "--synchronous_commit=local" });
-    const store = await open(primary.address, { PGOPTIONS: "--statement_timeout=3s" });
-    await expect(put(store, "a")).rejects.toMatchObject({
-      code: "unavailable",
-      outcome: "unknown",
-    });
-    // A retry must not find the write and call it unchanged.
-    await expect(put(store, "a")).rejects.toMatchObject({ code: "unavailable" });
+  test("after a host has gone silent, the next one is tried first", async () => {
+    await using database = await start();
+    const relay = await startRelay({ host: "127.0.0.1", port: database.port });
+    onTestFinished(() => relay.close());
+    const hosts = `127.0.0.1:${relay.port},127.0.0.1:${database.port}`;
+    await open(database.address);
+    const store = await open(`postgres://postgres@${hosts}/postgres?timeout=2s&poll=1h`);
+    relay.silence();
+    await expect(names(store)).rejects.toMatchObject({ code: "unavailable" });
+    await names(store);
+    // New connections to the first host would have worked, but the store has made none.
+    relay.silence();
+    expect(await names(store)).toEqual([]);
   });
+
+  test("a commit that waits for a synchronous standby names it, and blocks no other store", async () => {
+    await using primary = await start({ settings: { synchronous_standby_names: "gone" } });
+    const local = { PGOPTIONS: "--synchronous_commit=local" };
+    await open(primary.address, local);
+    const other = await open(`${primary.address}?store=other`, local);
+    const failure = await put(await open(`${primary.address}?timeout=2s`), "a").catch(String);
+    await put(other, "b");
+    expect(failure).toContain("synchronous standby");
+  });
+
+  test.for(["read\\ committed", "serializable"])(
+    "a commit whose wait for a synchronous standby is cancelled is not acknowledged, at %s without warnings",
+    async (level) => {
+      await using primary = await start({ settings: { synchronous_standby_names: "gone" } });
+      await open(primary.address, { PGOPTIONS: "--synchronous_commit=local" });
+      const store = await open(primary.address, {
+        PGOPTIONS: `--statement_timeout=2s --client_min_messages=error --default_transaction_isolation=${level}`,
+      });
+      await expect(put(store, "a")).rejects.toMatchObject({
+        code: "unavailable",
+        outcome: "unknown",
+      });
+      // A retry must not find the write and call it unchanged.
+      await expect(put(store, "a")).rejects.toMatchObject({ code: "unavailable" });
+    },
+  );
 
   test.skipIf(pooler === undefined)(
     "a pooler that switches to a standby causes no stale read",

@@ -49,6 +49,24 @@ describe.skipIf(server === undefined)("as in psql", () => {
     rmSync(home, { recursive: true });
   });
 
+  test("a failure after the handshake does not lead to plain text", async () => {
+    const command = "req -x509 -newkey ed25519 -nodes -keyout ed.key -out ed.crt -subj /CN=ed";
+    execFileSync("openssl", command.split(" "), { cwd: home, stdio: "pipe" });
+    await using unbindable = await start({
+      settings: {
+        ssl: "on",
+        ssl_cert_file: join(home, "ed.crt"),
+        ssl_key_file: join(home, "ed.key"),
+      },
+      hostRules: ["host all all all scram-sha-256"],
+    });
+    await unbindable.sql("ALTER ROLE postgres PASSWORD 'secret'");
+    const address = `${unbindable.address}?password=secret`;
+    await expect(open(address)).rejects.toThrow("channel_binding=disable");
+    await open(`${address}&channel_binding=disable`);
+    expect(await unbindable.sql("SELECT bool_or(ssl) FROM pg_stat_ssl")).toBe("t");
+  });
+
   test.each([
     ["postgres@127.0.0.1", "", "TLS"],
     ["postgres@127.0.0.1", "sslmode=disable", "plain"],
@@ -63,6 +81,7 @@ describe.skipIf(server === undefined)("as in psql", () => {
     ["postgres@127.0.0.1", "sslmode=verify-full&sslrootcert=~/localhost.crt", "unavailable"],
     ["postgres@localhost", "sslmode=verify-full&sslrootcert=~/localhost.crt", "TLS"],
     ["postgres@localhost", "sslrootcert=system", "unavailable"],
+    ["postgres@localhost", "sslmode=verify-ca&sslrootcert=~/localhost.key", "invalid_reference"],
     ["holder@127.0.0.1", "sslcert=~/holder.crt&sslkey=~/holder.key", "TLS"],
     ["holder@127.0.0.1", "", "permission_denied"],
     ["scram@127.0.0.1", "", "permission_denied"],

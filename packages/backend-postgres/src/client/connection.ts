@@ -1,13 +1,18 @@
 /** One connection to the primary. It opens on demand, and runs one statement at a time. */
 
 import type { Socket } from "node:net";
-import { BackendError } from "@engenho/sdk";
+import { setTimeout as sleep } from "node:timers/promises";
+import { BackendError, type TcpEndpoint } from "@engenho/sdk";
 import type { Client, QueryResultRow } from "pg";
 import { destroy, type Dialer } from "./dialer.ts";
-import { notPrimary, notReplicated, translate } from "./errors.ts";
+import { notPrimary, notReplicated, StatementTimeout, stateOf, translate } from "./errors.ts";
 
 /** The channel on which writes are announced. */
 export const channel = "engenho";
+
+/** Each failure in a row after the first adds a step to the pause before the next login. */
+const loginPauseStepMs = 50;
+const maxLoginPauseMs = 400;
 
 interface QueryOptions {
   readonly signal?: AbortSignal | undefined;
@@ -25,6 +30,9 @@ export class Connection {
   readonly #onNotification: ((payload: string) => void) | undefined;
   readonly #closing = new AbortController();
   #client: Client | undefined;
+  #host: TcpEndpoint | undefined;
+  #failuresInARow = 0;
+  #nextLoginAt = 0;
   #isBusy = false;
   #last: Promise<unknown> = Promise.resolve();
 
@@ -75,8 +83,12 @@ export class Connection {
       options.signal?.throwIfAborted();
       const client = await this.#connected(options.signal);
       wasSent = true;
-      return await this.#send<Row>(client, text, values, options);
+      const rows = await this.#send<Row>(client, text, values, options);
+      this.#failuresInARow = 0;
+      return rows;
     } catch (error) {
+      const pauseMs = Math.min(this.#failuresInARow++ * loginPauseStepMs, maxLoginPauseMs);
+      this.#nextLoginAt = performance.now() + pauseMs;
       throw translate(error, wasSent);
     } finally {
       this.#isBusy = false;
@@ -86,13 +98,15 @@ export class Connection {
   async #connected(signal: AbortSignal | undefined): Promise<Client> {
     if (this.#client?.connection.stream.writable === true) return this.#client;
     const ending = AbortSignal.any([this.#closing.signal, signal ?? this.#closing.signal]);
-    const { client, isPooled } = await this.#dialer.dial(ending);
+    const pauseMs = this.#nextLoginAt - performance.now();
+    if (pauseMs > 0) await sleep(pauseMs, undefined, { signal: ending }).catch(ignore);
+    ending.throwIfAborted();
+    const { client, host, isPooled } = await this.#dialer.dial(ending);
     if (ending.aborted) destroy(client);
     ending.throwIfAborted();
     this.#client = client;
-    client.connection.stream.on("timeout", () =>
-      destroy(client, new Error("PostgreSQL did not answer within the address's timeout")),
-    );
+    this.#host = host;
+    client.connection.stream.on("timeout", () => destroy(client, new StatementTimeout()));
     // If its wait for a synchronous standby is cancelled, a commit succeeds with only a warning.
     client.on("notice", ({ file, code }) => {
       if (file === "syncrep.c" && code !== "00000") destroy(client, notReplicated());
@@ -115,6 +129,7 @@ export class Connection {
     signal?.addEventListener("abort", abort);
     // This limits silence and not the duration, so a large store can load over a slow link.
     socket.setTimeout(this.#timeoutMs + extraMs);
+    const sentAt = performance.now();
     try {
       const result = await client.query<Row>(text, values);
       // A script has a result for each of its statements.
@@ -125,6 +140,10 @@ export class Connection {
     } catch (error) {
       // The next statement looks for the primary again.
       destroy(client);
+      // The caller's own time limit may end the wait before the address's does.
+      const wasSilent =
+        stateOf(error) === undefined && performance.now() - sentAt > this.#timeoutMs / 2;
+      if (wasSilent && this.#host !== undefined) this.#dialer.tryLast(this.#host);
       throw error;
     } finally {
       socket.setTimeout(0);

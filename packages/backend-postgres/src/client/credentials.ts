@@ -34,15 +34,16 @@ export function passwordFor({ host, port }: TcpEndpoint, settings: Settings): st
 /** As in libpq, any mode verifies the chain if there is a root certificate. */
 export function tlsOptionsFor(host: string, settings: Settings): ConnectionOptions {
   const { sslmode, usesSystemRoots } = settings;
-  const ca = usesSystemRoots ? undefined : readSetting("sslrootcert", settings);
+  const ca = usesSystemRoots ? undefined : readPem("sslrootcert", settings);
   const hasRoots = usesSystemRoots || ca !== undefined;
   if (sslmode.startsWith("verify-") && !hasRoots)
     throw invalidAddress(
       `sslmode=${sslmode} needs a root certificate: set sslrootcert to a file, or to system`,
     );
-  const crl = readSetting("sslcrl", settings);
-  const cert = readSetting("sslcert", settings);
-  const key = cert === undefined ? undefined : readSetting("sslkey", settings);
+  // Node reads only the first list of a text.
+  const crl = readPem("sslcrl", settings)?.match(/.*?-----END X509 CRL-----/gs) ?? undefined;
+  const cert = readPem("sslcert", settings);
+  const key = cert === undefined ? undefined : readPem("sslkey", settings);
   try {
     return {
       // An empty list spares Node the loading of its own roots.
@@ -62,6 +63,23 @@ export function tlsOptionsFor(host: string, settings: Settings): ConnectionOptio
       `a TLS file cannot be used (${(error as Error).message}): check sslcert, sslkey, sslpassword and sslcrl`,
     );
   }
+}
+
+const pemLabels = {
+  sslrootcert: "CERTIFICATE",
+  sslcert: "CERTIFICATE",
+  sslcrl: "X509 CRL",
+  sslkey: "PRIVATE KEY",
+};
+
+/** Node ignores some files that it cannot parse, and the server would then get the blame. */
+function readPem(name: keyof typeof pemLabels, settings: Settings): string | undefined {
+  const text = readSetting(name, settings);
+  const label = pemLabels[name];
+  if (text === undefined || new RegExp(`-----END [A-Z0-9 ]*${label}-----`).test(text)) return text;
+  throw invalidAddress(
+    `the file of ${name} has no ${label} in PEM format: name another file, or convert it with openssl`,
+  );
 }
 
 function readSetting(name: keyof Settings["files"], { files }: Settings): string | undefined {

@@ -2,7 +2,7 @@
 
 import type { Socket } from "node:net";
 import { BackendError, type TcpEndpoint } from "@engenho/sdk";
-import { Client } from "pg";
+import { Client, DatabaseError } from "pg";
 import type { Settings } from "./address.ts";
 import { passwordFor, tlsOptionsFor } from "./credentials.ts";
 import { notPrimary, stateOf, translate } from "./errors.ts";
@@ -20,6 +20,7 @@ const attempts: Record<Settings["sslmode"], readonly boolean[]> = {
 /** A connection to the primary. */
 export interface Session {
   readonly client: Client;
+  readonly host: TcpEndpoint;
   /** Whether a pooler is in between, which may give the server's session to other clients. */
   readonly isPooled: boolean;
 }
@@ -31,7 +32,6 @@ export function destroy(client: Client, reason?: Error): void {
 
 export class Dialer {
   readonly #settings: Settings;
-  /** A host that fails moves to the end, so that a dead one does not delay every connection. */
   #hosts: readonly TcpEndpoint[];
 
   constructor(settings: Settings) {
@@ -49,7 +49,7 @@ export class Dialer {
       } catch (error) {
         failure = translate(error, false);
         reasons.push(`${host.host}:${host.port}: ${failure.reason}`);
-        this.#hosts = [...this.#hosts.filter((other) => other !== host), host];
+        this.tryLast(host);
         if (!failure.retryable || signal.aborted) break;
       }
     }
@@ -59,6 +59,11 @@ export class Dialer {
     });
   }
 
+  /** Moves a host to the end, so that a dead one does not delay every connection. */
+  tryLast(host: TcpEndpoint): void {
+    this.#hosts = [...this.#hosts.filter((other) => other !== host), host];
+  }
+
   async #dialHost(host: TcpEndpoint, signal: AbortSignal): Promise<Session> {
     const { sslmode, connectTimeoutMs } = this.#settings;
     let failure: unknown;
@@ -66,20 +71,27 @@ export class Dialer {
       signal.throwIfAborted();
       const { client, checkBinding } = createClient(host, usesTls, this.#settings);
       const socket = client.connection.stream as Socket;
-      const abort = (): void => destroy(client, new Error("no answer within connect_timeout"));
+      let isEncrypted = false;
+      client.connection.once("sslconnect", () =>
+        client.connection.stream.once("secureConnect", () => (isEncrypted = true)),
+      );
+      const timeout = new Error("no answer within connect_timeout");
+      const abort = (): void => destroy(client, timeout);
       const timer = connectTimeoutMs > 0 ? setTimeout(abort, connectTimeoutMs) : undefined;
       signal.addEventListener("abort", abort);
       try {
         await client.connect();
         checkBinding();
-        return await examine(client, this.#settings);
+        return { client, host, isPooled: await examine(client, this.#settings) };
       } catch (error) {
         destroy(client);
         // 28000 is a refusal by pg_hba.conf, which says less than the other attempt's error.
         const state = stateOf(error);
         if (stateOf(failure) === undefined || (state ?? "28000") !== "28000") failure = error;
         if (BackendError.is(error)) throw error;
-        if (!socket.bytesRead) break;
+        const isLost = error === timeout || (error as NodeJS.ErrnoException).code === "ECONNRESET";
+        // A passing failure must not leave a lasting connection in plain text.
+        if (!socket.bytesRead || isLost || (isEncrypted && !isRefusedByRule(error))) break;
       } finally {
         clearTimeout(timer);
         signal.removeEventListener("abort", abort);
@@ -87,6 +99,15 @@ export class Dialer {
     }
     throw failure;
   }
+}
+
+/** Whether pg_hba.conf does not admit this kind of connection. */
+function isRefusedByRule(error: unknown): boolean {
+  return (
+    error instanceof DatabaseError &&
+    error.code === "28000" &&
+    error.routine === "ClientAuthentication"
+  );
 }
 
 /** pg only prefers channel binding. `checkBinding` throws if a login that requires it had none. */
@@ -130,7 +151,8 @@ function createClient(
   return { client, checkBinding: () => requireBinding(isProven) };
 }
 
-async function examine(client: Client, { mustBeWritable }: Settings): Promise<Session> {
+/** Throws unless the server is a usable primary. Resolves to whether a pooler is in between. */
+async function examine(client: Client, { mustBeWritable }: Settings): Promise<boolean> {
   const { rows } = await client.query<{
     standby: boolean;
     read_only: boolean;
@@ -146,5 +168,5 @@ async function examine(client: Client, { mustBeWritable }: Settings): Promise<Se
   if (server.version < 110_000)
     throw new BackendError("unsupported", "the server is older than PostgreSQL 11: upgrade it");
   // A pooler makes up the process ID that it sends during the login.
-  return { client, isPooled: server.pid !== Reflect.get(client, "processID") };
+  return server.pid !== Reflect.get(client, "processID");
 }

@@ -3,12 +3,15 @@
 import { BackendError, type ErrorCode } from "@engenho/sdk";
 import { DatabaseError } from "pg";
 
+const redefine = "run the SQL of postgresSchemaSql() for this schema, as its owner";
+
 /** Errors that come before the commit, by SQLSTATE or its class. */
 const refusals: Readonly<Record<string, readonly [code: ErrorCode, advice: string]>> = {
   "22P05": ["unsupported", "use a name that the database's encoding has"],
   "25006": ["unavailable", "the address must lead to a primary that accepts writes"],
   "28": ["permission_denied", "check the user, the password and pg_hba.conf"],
   "3D000": ["not_found", "check the name, or create the database"],
+  "3F000": ["unavailable", `restore the schema, or if it was renamed, ${redefine}`],
   "40001": ["unavailable", "try again"],
   "40P01": ["unavailable", "try again"],
   "42": ["unavailable", "restore the tables and the procedure that postgresSchemaSql() defines"],
@@ -18,7 +21,10 @@ const refusals: Readonly<Record<string, readonly [code: ErrorCode, advice: strin
   ],
   "53100": ["no_space", "free space on the database server"],
   "53300": ["unavailable", "allow two connections for each open store"],
-  "55P03": ["unavailable", "another session holds a lock on the store, as in a restore; try again"],
+  "55P03": [
+    "unavailable",
+    "the store is locked, as by a restore or by a commit that waits for a synchronous standby; check pg_stat_activity",
+  ],
 };
 
 /** Returns the SQLSTATE, if the error came from the server. */
@@ -38,8 +44,30 @@ export function translate(cause: unknown, wasSent: boolean): BackendError {
   const isCertain =
     refusal !== undefined && (state !== "53100" || (cause as DatabaseError).severity === "ERROR");
   const outcome = wasSent && !isCertain ? "unknown" : "none";
-  const [errorCode, advice] = refusal ?? ["unavailable", "check the server and the address"];
+  const [errorCode, advice] = refusal ?? ["unavailable", adviceFor(cause)];
   return new BackendError(errorCode, `${problem}: ${advice}`, { cause, outcome });
+}
+
+function adviceFor(cause: unknown): string {
+  if (cause instanceof DatabaseError && cause.routine === "be_tls_get_certificate_hash")
+    return "channel binding does not work with the server's certificate; have it signed with RSA or ECDSA, or set channel_binding=disable";
+  if ((cause as NodeJS.ErrnoException).code === "ERR_TLS_CERT_ALTNAME_INVALID")
+    return "use a host that the certificate has as a subject alternative name";
+  if (cause instanceof StatementTimeout)
+    return "check the server, the network, and whether commits wait for a synchronous standby";
+  return "check the server and the address";
+}
+
+export class StatementTimeout extends Error {
+  constructor() {
+    super("PostgreSQL did not answer within the address's timeout");
+  }
+}
+
+/** @param schema A quoted identifier. */
+export function schemaRenamed(schema: string): BackendError {
+  const reason = `the schema ${schema} was renamed, and its procedure would write to the old name: ${redefine}`;
+  return new BackendError("unavailable", reason, { outcome: "none" });
 }
 
 /** A standby's data may be stale, so even reads refuse it. */
