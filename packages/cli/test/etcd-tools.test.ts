@@ -52,6 +52,7 @@ describe.skipIf(client === undefined)("etcdctl", () => {
     await ctl("put /registry/events/default/a 1");
     await ctl("put /registry/events/default/b 1");
     await expect(ctl("put c 1")).rejects.toThrow("database space exceeded");
+    expect(await ctl("alarm list")).toContain("alarm:NOSPACE");
     expect(await ctl("del /registry/events --prefix")).toBe("2\n");
     expect(await ctl("defrag")).toContain("Finished");
     await ctl("alarm disarm");

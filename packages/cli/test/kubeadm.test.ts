@@ -90,5 +90,7 @@ describe.runIf(canRun)("kubeadm", { timeout: 600_000 }, () => {
     await writeFile(`${machine.root}/tmp/web.yaml`, workload);
     await runKubectl("apply -f web.yaml");
     await expect.poll(() => runKubectl("logs deployment/web"), patiently).toBe("swordfish\n");
+    await sh(scriptWith("systemctl daemon-reload"));
+    expect(await sh("systemctl show engenho --property ExecStart")).toContain("--must-exist");
   });
 });

@@ -13,8 +13,9 @@ import {
 import { becomeActive } from "./roles/active.ts";
 import type { FaceContext } from "./roles/face-context.ts";
 import { Standby } from "./roles/standby.ts";
+import type { Roles } from "./server/face-metrics.ts";
 import { faceUrl } from "./server/face-url.ts";
-import { Listener, type Page } from "./server/listener.ts";
+import { Listener, type Page, type PageRequest } from "./server/listener.ts";
 import { statusPage } from "./server/pages.ts";
 import { warningLog } from "./server/reporting.ts";
 import { storePage } from "./server/store-pages.ts";
@@ -117,14 +118,27 @@ export async function startFace(
   const warn = warningLog(monitor, clock);
 
   let url = "";
-  const onPage = (path: string, hostHeader: string): Promise<Page | undefined> =>
-    storePage(store, { path, host: hostHeader, hasTls: tls !== undefined }) ??
-    statusPage(path, monitor, { url, isServing: listener?.isServing === true });
+  const roles: Roles = {};
+  const onStatus = (request: PageRequest, isClientPort = false): Promise<Page | undefined> =>
+    statusPage(
+      request,
+      monitor,
+      { ...roles, url, isServing: listener?.isServing === true },
+      isClientPort,
+    );
+  const onPage = (request: PageRequest): Promise<Page | undefined> =>
+    storePage(store, { ...request, hasTls: tls !== undefined }) ?? onStatus(request, true);
 
   try {
     // Listen first: a face that cannot get its port must not stop the one that is running.
     listener = new Listener(tls, onPage, warn);
     const boundPort = await listener.listen(port, host);
+    let metricsListener: Listener | undefined;
+    if (options.metricsPort !== undefined) {
+      metricsListener = new Listener(tls, onStatus, warn);
+      cleanups.push(() => metricsListener?.close());
+      await metricsListener.listen(options.metricsPort, host);
+    }
     url = options.advertiseUrl ?? faceUrl(host, boundPort, tls);
     for (const warning of storeWarnings(store)) warn(warning);
     const context: FaceContext = {
@@ -137,6 +151,7 @@ export async function startFace(
       state: new StateRecord(store, { ...tuning, url, onLost: fail }),
       listener,
       monitor,
+      roles,
       url,
       closing: stop.signal,
       onClose: (step) => void cleanups.push(step),
@@ -147,6 +162,7 @@ export async function startFace(
     const setTls = (renewed: EtcdFaceTls): void => {
       checkTls(renewed);
       context.listener.setTls(renewed);
+      metricsListener?.setTls(renewed);
     };
     const apiServerFlags = apiServerFlagsOf(url, prefix);
     return { url, apiServerFlags, whenActive, setTls, close, [Symbol.asyncDispose]: close };
@@ -159,7 +175,10 @@ export async function startFace(
 /** Resolves to whether the face has become active. */
 async function standBy(face: FaceContext, fail: (failure: BackendError) => void): Promise<boolean> {
   try {
-    const start = await new Standby(face).takeOver();
+    const standby = new Standby(face);
+    face.roles.standby = standby;
+    const start = await standby.takeOver();
+    face.roles.standby = undefined;
     if (start !== undefined) await becomeActive(face, start);
     if (face.closing.aborted) return false;
     face.monitor.log("this face has taken over, and is now active");

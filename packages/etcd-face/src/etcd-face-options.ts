@@ -21,6 +21,11 @@ export interface EtcdFaceOptions {
   /** Default: a free port. */
   readonly port?: number;
   /**
+   * A second port, with the same host and TLS, for this face's own health checks and metrics. A
+   * standby forwards those on `port` to the active face. Default: none.
+   */
+  readonly metricsPort?: number;
+  /**
    * The address to listen on. Default: `127.0.0.1`. An address other than loopback requires `tls`.
    */
   readonly host?: string;

@@ -20,8 +20,8 @@ import {
   type WatchResponse,
 } from "../src/protocol/messages.ts";
 import { statusCodes } from "../src/protocol/rpc-error.ts";
-import { framePrefixBytes } from "../src/protocol/service.ts";
-import { FrameReader, withPrefix } from "../src/server/frames.ts";
+import { framePrefixBytes, withPrefix } from "../src/protocol/replies.ts";
+import { FrameReader } from "../src/server/frames.ts";
 
 /** A call that did not end with OK. */
 export class CallError extends Error {

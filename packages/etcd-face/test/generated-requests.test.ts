@@ -14,8 +14,8 @@ import {
   txnMethod,
   watchMethod,
 } from "../src/protocol/messages.ts";
-import { framePrefixBytes } from "../src/protocol/service.ts";
-import { FrameReader, withPrefix } from "../src/server/frames.ts";
+import { framePrefixBytes, withPrefix } from "../src/protocol/replies.ts";
+import { FrameReader } from "../src/server/frames.ts";
 import { CallError, framed } from "./client.ts";
 import { memory, serve } from "./support.ts";
 

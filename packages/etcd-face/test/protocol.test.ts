@@ -112,27 +112,6 @@ describe("memory", () => {
     expect((await client.text("large")) === value).toBe(true);
   });
 
-  test("for unread responses is limited by cancelling the oldest", async () => {
-    const { client, face } = await serve(await memory(), {}, { maxTransitBytes: 2 * megabyte });
-    await client.put("large", "x".repeat(megabyte));
-    const idle = connectTo(face.url);
-    const streams = Array.from({ length: 12 }, () => idle.open(rangeMethod.path));
-    for (const stream of streams) stream.end(framed(rangeMethod, { key: "large" }));
-    const isCancelled = (stream: (typeof streams)[number]): boolean =>
-      stream.rstCode === constants.NGHTTP2_ENHANCE_YOUR_CALM;
-    await expect.poll(() => streams.filter(isCancelled).length).toBeGreaterThanOrEqual(8);
-    expect(streams.slice(-2).some(isCancelled)).toBe(false);
-    expect((await idle.get("large"))?.value).toHaveLength(megabyte);
-  });
-
-  test("for unfinished requests is limited in the same way", async () => {
-    const { client } = await serve(await memory(), {}, { maxTransitBytes: 8 * megabyte });
-    const streams = Array.from({ length: 6 }, () => client.open(putMethod.path).resume());
-    for (const stream of streams) stream.write(Buffer.from("0000300000", "hex"));
-    await expect.poll(() => streams.filter(({ closed }) => closed).length).toBe(4);
-    expect(await client.put("a", "1")).toBeGreaterThan(0);
-  });
-
   test("for requests that wait for the store is limited", async () => {
     const { store, intercept } = await interceptedStore();
     const { client } = await serve(store);

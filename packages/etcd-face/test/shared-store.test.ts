@@ -86,6 +86,39 @@ describe.skipIf(server === undefined)("on a shared store", () => {
     expect(newer.lines).toEqual([]);
   });
 
+  test("a write needs no read, and is still not acknowledged after a takeover", async () => {
+    const open = newStore(cluster);
+    const store = await open(await newRelay(15));
+    const get = vi.fn<StoreBackend["get"]>((ref, format) => store.get(ref, format));
+    const older = await serve(overriding(store, { get }), {}, { clock: new ManualClock() });
+    get.mockClear();
+    await older.client.put(a, "1");
+    expect(get).not.toHaveBeenCalled();
+    await serve(await open());
+    await expect(older.client.put(a, "2")).rejects.toBeInstanceOf(Error);
+  });
+
+  test("a write to another part does not trust the cached record", async () => {
+    const open = newStore(cluster);
+    const relay = await newRelay();
+    const store = await mixOf(await newStore(cluster)(), await open(relay));
+    const older = await serve(store, {}, { clock: new ManualClock() });
+    relay.block();
+    await serve(await open());
+    await expect(older.client.put("/registry/events/shop/a", "1")).rejects.toBeInstanceOf(Error);
+    relay.restore();
+  });
+
+  test("the watch of a kind ends with its last object, whose delete reaches clients", async () => {
+    const store = await newStore(cluster)();
+    const { ref } = await store.apply("json", Buffer.from(configMap("a", "1")));
+    const { client } = await serve(store);
+    await expect.poll(() => store.subscriberCount()).toBe(3);
+    await store.delete(ref);
+    await expect.poll(() => store.subscriberCount()).toBe(2);
+    await expect.poll(() => client.get(a)).toBeUndefined();
+  });
+
   test("a face on a mix warns if its record is in the local part", async () => {
     const { lines } = await serve(await mixOf(await newStore(cluster)(), await directory()));
     expect(lines).toEqual([expect.stringContaining("would go unnoticed")]);
@@ -152,8 +185,12 @@ describe.skipIf(server === undefined)("on a shared store", () => {
       async apply(format, body, options) {
         const write = () => store.apply(format, body, options);
         if (format !== "native" || ++writes === 1) return write();
-        // The face cannot confirm its second write, and the network delays its next one.
-        if (writes === 2) return write().finally(() => relay.block());
+        // The reply to the face's second write is lost, and the network delays its next one.
+        if (writes === 2) {
+          await write();
+          relay.block();
+          throw new BackendError("timeout", "no reply", { outcome: "unknown" });
+        }
         return arrival.promise.then(write).finally(landed.resolve);
       },
     });

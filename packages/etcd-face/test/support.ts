@@ -144,3 +144,10 @@ export const definitionsKey = "/registry/apiextensions.k8s.io/customresourcedefi
 export function json(value: unknown): Buffer {
   return Buffer.from(JSON.stringify(value));
 }
+
+/** The value of a metric's first sample. */
+export async function metricAt(url: string, name: string): Promise<number | undefined> {
+  const lines = (await (await fetch(`${url}/metrics`)).text()).split("\n");
+  const sample = lines.find((line) => line.startsWith(`${name} `) || line.startsWith(`${name}{`));
+  return sample === undefined ? undefined : Number(sample.split(" ").at(-1));
+}

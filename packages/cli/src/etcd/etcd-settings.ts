@@ -16,6 +16,7 @@ const etcdOnlyTexts = [
   "client-ca",
   "etcd-prefix",
   "advertise-url",
+  "metrics-port",
   "max-bytes",
   "max-history-bytes",
 ] as const;
@@ -66,6 +67,11 @@ export const etcdOptions: Command["options"] = {
     value: "URL",
     help: "with etcd: where clients and standbys reach this face",
   },
+  "metrics-port": {
+    type: "string",
+    value: "PORT",
+    help: "with etcd: a port for this face's own health and metrics, also as a standby",
+  },
   "max-bytes": {
     type: "string",
     value: "SIZE",
@@ -115,6 +121,9 @@ export function etcdSettingsOf(options: Options): EtcdSettings | undefined {
 export async function etcdFaceOptionsOf(settings: EtcdSettings): Promise<EtcdFaceOptions> {
   const { port = `${defaultEtcdPort}`, host, "etcd-prefix": prefix } = settings;
   if (!isPort(port)) throw new UsageError("--port must be a number from 0 to 65535");
+  const metricsPort = settings["metrics-port"];
+  if (metricsPort !== undefined && (!isPort(metricsPort) || Number(metricsPort) === 0))
+    throw new UsageError("metrics-port must be a number from 1 to 65535");
   const tls = await tlsOf(settings);
   if (tls === undefined && host !== undefined && !loopbackHosts.includes(host)) {
     throw new UsageError(
@@ -138,6 +147,7 @@ export async function etcdFaceOptionsOf(settings: EtcdSettings): Promise<EtcdFac
       maxHistoryBytes: bytesOf("max-history-bytes", historySize),
     }),
     port: Number(port),
+    ...(metricsPort !== undefined && { metricsPort: Number(metricsPort) }),
     logRequests: settings["log-requests"] === true,
     ...(host !== undefined && { host }),
     ...(tls !== undefined && { tls }),

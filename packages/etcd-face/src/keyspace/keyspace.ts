@@ -48,6 +48,7 @@ export class Keyspace {
   #keyCount = 0;
   #bytes = 0;
   #historyBytes = 0;
+  #earlyCompactions = 0;
 
   /** @param revision Greater than that of every version. There is no history before it. */
   constructor(versions: Iterable<KeyValue>, revision: number) {
@@ -83,6 +84,16 @@ export class Keyspace {
   /** The size of the current keys and values. */
   get bytes(): number {
     return this.#bytes;
+  }
+
+  /** The memory that old versions take, roughly. */
+  get historyBytes(): number {
+    return this.#historyBytes;
+  }
+
+  /** How often {@link limitHistory} has compacted. */
+  get earlyCompactions(): number {
+    return this.#earlyCompactions;
   }
 
   get(key: string): KeyValue | undefined {
@@ -155,6 +166,7 @@ export class Keyspace {
    */
   limitHistory(maxBytes: number): void {
     if (this.#historyBytes <= maxBytes) return;
+    this.#earlyCompactions++;
     let excess = this.#historyBytes - maxBytes * 0.75;
     const last = this.#log.find((version) => (excess -= weightOf(version)) <= 0);
     this.compact(last?.modRevision ?? this.#revision);

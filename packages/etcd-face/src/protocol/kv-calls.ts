@@ -20,7 +20,7 @@ import {
   type TxnRequest,
   type TxnResponse,
 } from "./messages.ts";
-import { etcdError } from "./rpc-error.ts";
+import { etcdError, RpcError } from "./rpc-error.ts";
 
 /** How often a transaction is evaluated if other programs keep changing its key. */
 const maxAttempts = 3;
@@ -113,6 +113,12 @@ async function evaluate(
     return { header, succeeded, responses: [{ delete: { header, deleted: 1, prevKvs } }] };
   }
   await engine.confirmOwner();
+  // It cannot wait here, because the repair needs this key's lock.
+  if (engine.hasLostWrites)
+    throw new RpcError(
+      "Unavailable",
+      "the store was rolled back, and the face is catching up: try again",
+    );
   const header = headerAt(keyspace.revision);
   if (operation === undefined) return { header, succeeded };
   const response: Draft<OperationResponse> =

@@ -287,8 +287,20 @@ export interface StatusResponse {
   readonly version: string;
   readonly dbSize: number;
   readonly leader: number;
+  readonly errors: readonly string[];
   readonly dbSizeInUse: number;
+  readonly dbSizeQuota: number;
 }
+
+interface Alarm {
+  readonly memberId: number;
+  readonly type: number;
+}
+const alarm: Message<Alarm> = message({
+  memberId: field(1, integer, 0),
+  type: field(2, integer, 0),
+});
+export const noSpaceAlarm: Alarm = { memberId, type: 1 };
 
 interface Member {
   readonly id: number;
@@ -359,14 +371,18 @@ export const statusMethod: Method<object, StatusResponse> = {
     version: field(2, text, ""),
     dbSize: field(3, integer, 0),
     leader: field(4, integer, 0),
+    errors: repeatedText(8),
     dbSizeInUse: field(9, integer, 0),
+    dbSizeQuota: field(12, integer, 0),
   }),
 };
-/** The face never has an alarm, so the response needs no list. */
-export const alarmMethod: Method<{ readonly action: number }, WithHeader> = {
+export const alarmMethod: Method<
+  { readonly action: number },
+  WithHeader & { readonly alarms: readonly Alarm[] }
+> = {
   path: "/etcdserverpb.Maintenance/Alarm",
   request: message({ action: field(1, integer, 0) }),
-  response: message({ header: nested(1, header) }),
+  response: message({ header: nested(1, header), alarms: repeated(2, alarm) }),
 };
 export const alarmActions = { get: 0, activate: 1, deactivate: 2 } as const;
 export const defragmentMethod: Method<object, WithHeader> = {

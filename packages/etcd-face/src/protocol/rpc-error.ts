@@ -5,6 +5,7 @@ import { BackendError } from "@engenho/sdk";
 /** gRPC's status codes, by the names that etcd's metrics use. */
 export const statusCodes = {
   OK: 0,
+  Canceled: 1,
   InvalidArgument: 3,
   NotFound: 5,
   PermissionDenied: 7,

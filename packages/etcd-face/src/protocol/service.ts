@@ -1,7 +1,9 @@
 /** etcd's methods, independent of the transport. */
 
 import type { Draft } from "@engenho/sdk/internal";
+import { RangeIndex } from "../keyspace/range-index.ts";
 import type { Engine } from "../storage/engine.ts";
+import type { OutsideWrites } from "../storage/outside-writes.ts";
 import { checkRange, decodeRequest } from "./check-request.ts";
 import { answerRange, answerRangeDelete, answerTxn } from "./kv-calls.ts";
 import {
@@ -12,9 +14,11 @@ import {
   deleteMethod,
   grantMethod,
   headerAt,
+  type KeyValue,
   memberId,
   memberListMethod,
   type Method,
+  noSpaceAlarm,
   type Operation,
   type OperationResponse,
   putMethod,
@@ -23,16 +27,11 @@ import {
   statusMethod,
   txnMethod,
 } from "./messages.ts";
+import { listSlices, type Reply, replyOf } from "./replies.ts";
 import { etcdError, RpcError, unimplemented } from "./rpc-error.ts";
-import { type Send, WatchCall, type WatcherCount } from "./watch-call.ts";
+import { WatchCall, type Watcher, type WatchTransport } from "./watch-call.ts";
 
-/** The bytes before each gRPC message: a flag for compression, and the length. */
-export const framePrefixBytes = 5;
-
-/**
- * Answers a request. The first {@link framePrefixBytes} of the response are left for the transport.
- */
-export type UnaryHandler = (request: Uint8Array) => Buffer | Promise<Buffer>;
+export type UnaryHandler = (request: Uint8Array) => Reply | Promise<Reply>;
 
 /** kube-apiserver serves consistent lists from its cache only with etcd 3.5.13 or later. */
 export const etcdVersion = "3.6.0";
@@ -43,17 +42,21 @@ export class Service {
   /** By path. */
   readonly unary: Map<string, UnaryHandler> = new Map();
   readonly #engine: Engine;
+  readonly #outside: OutsideWrites;
   readonly #maxHistoryBytes: number;
   readonly #calls = new Set<WatchCall>();
-  readonly #watchers: WatcherCount = { value: 0 };
+  readonly #watchers = new RangeIndex<Watcher>();
+  /** The calls that have changes since the last delivery. */
+  readonly #dueCalls = new Set<WatchCall>();
   #requestedCompaction = -1;
   #isDeliveryDue = false;
 
-  constructor(engine: Engine, url: string, maxHistoryBytes: number) {
+  constructor(engine: Engine, outside: OutsideWrites, url: string, maxHistoryBytes: number) {
     this.#engine = engine;
+    this.#outside = outside;
     this.#maxHistoryBytes = maxHistoryBytes;
-    engine.onPublish = () => this.#deliverSoon();
-    const { keyspace } = engine;
+    engine.onPublish = (change) => this.#deliverSoon(change);
+    const { keyspace, quota } = engine;
 
     this.#onWrite(txnMethod, (request) => answerTxn(engine, request));
     this.#onWrite(putMethod, async (put) => (await this.#alone({ put }))?.put ?? {});
@@ -61,9 +64,12 @@ export class Service {
       if (request.rangeEnd !== "") return answerRangeDelete(engine, request);
       return (await this.#alone({ delete: request }))?.delete ?? {};
     });
-    this.#onRead(rangeMethod, (request) => {
+    this.#whenCurrent(rangeMethod.path, (bytes) => {
+      const request = decodeRequest(rangeMethod.request, bytes);
       checkRange(request);
-      return answerRange(keyspace, request);
+      const isList = request.rangeEnd !== "" && !request.countOnly && request.limit !== 1;
+      if (isList) return listSlices(() => answerRange(keyspace, request));
+      return replyOf(rangeMethod.response, answerRange(keyspace, request));
     });
     this.#onRead(compactMethod, ({ revision }) => {
       this.#compact(revision);
@@ -76,13 +82,17 @@ export class Service {
     this.#onRead(statusMethod, () => ({
       header: headerAt(keyspace.revision),
       version: etcdVersion,
-      dbSize: keyspace.bytes,
-      dbSizeInUse: keyspace.bytes,
+      dbSize: quota.usedBytes,
+      dbSizeInUse: quota.usedBytes,
+      dbSizeQuota: Math.min(Math.floor(quota.maxBytes), Number.MAX_SAFE_INTEGER),
+      errors: quota.hasAlarm ? [`memberID:${memberId} alarm:NOSPACE`] : [],
       leader: memberId,
     }));
     this.#onRead(alarmMethod, ({ action }) => {
       if (action === alarmActions.activate) throw unimplemented("raising an alarm");
-      return { header: headerAt(keyspace.revision) };
+      const alarms = quota.hasAlarm ? [noSpaceAlarm] : [];
+      if (action === alarmActions.deactivate) quota.disarm();
+      return { header: headerAt(keyspace.revision), alarms };
     });
     // The store holds no history, so there is no space to free.
     this.#onRead(defragmentMethod, () => ({ header: headerAt(keyspace.revision) }));
@@ -98,8 +108,8 @@ export class Service {
   }
 
   /** Starts a Watch call. Pass it to {@link endWatch} when its stream closes. */
-  startWatch(send: Send): WatchCall {
-    const call = new WatchCall(this.#engine.keyspace, send, this.#watchers);
+  startWatch(transport: WatchTransport): WatchCall {
+    const call = new WatchCall(this.#engine.keyspace, transport, this.#watchers);
     this.#calls.add(call);
     return call;
   }
@@ -118,20 +128,24 @@ export class Service {
     { path, request, response }: Method<Request, Response>,
     answer: (request: Request) => Promise<Draft<Response>>,
   ): void {
-    this.unary.set(path, async (bytes) =>
-      response.encode(await answer(decodeRequest(request, bytes)), framePrefixBytes),
-    );
+    this.unary.set(path, async (bytes) => {
+      if (this.#engine.hasLostWrites) await this.#outside.catchUp();
+      return replyOf(response, await answer(decodeRequest(request, bytes)));
+    });
   }
 
-  /** These answer from memory, which is current only while no other face has taken over. */
   #onRead<Request, Response>(
     { path, request, response }: Method<Request, Response>,
     answer: (request: Request) => Draft<Response>,
   ): void {
-    const handle = (bytes: Uint8Array): Buffer =>
-      response.encode(answer(decodeRequest(request, bytes)), framePrefixBytes);
-    const confirmFirst = async (bytes: Uint8Array): Promise<Buffer> => {
+    this.#whenCurrent(path, (bytes) => replyOf(response, answer(decodeRequest(request, bytes))));
+  }
+
+  /** Reads answer from memory, which is out of date after a takeover or a rollback. */
+  #whenCurrent(path: string, handle: (request: Uint8Array) => Reply): void {
+    const confirmFirst = async (bytes: Uint8Array): Promise<Reply> => {
       await this.#engine.confirmOwner();
+      while (this.#engine.hasLostWrites) await this.#outside.catchUp();
       return handle(bytes);
     };
     this.unary.set(path, this.#engine.isShared ? confirmFirst : handle);
@@ -156,7 +170,11 @@ export class Service {
   }
 
   /** Waits one turn of the event loop, so that writes that finish together share a response. */
-  #deliverSoon(): void {
+  #deliverSoon({ key, modRevision }: KeyValue): void {
+    for (const watcher of this.#watchers.containing(key)) {
+      watcher.call.changed(watcher, modRevision);
+      this.#dueCalls.add(watcher.call);
+    }
     if (this.#isDeliveryDue) return;
     this.#isDeliveryDue = true;
     setImmediate(() => {
@@ -167,6 +185,7 @@ export class Service {
   }
 
   #deliver(): void {
-    for (const call of this.#calls) call.deliver();
+    for (const call of this.#dueCalls) call.deliver();
+    this.#dueCalls.clear();
   }
 }

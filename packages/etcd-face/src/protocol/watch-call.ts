@@ -5,6 +5,7 @@
 
 import type { Draft } from "@engenho/sdk/internal";
 import { type Keyspace, unlessDeleted } from "../keyspace/keyspace.ts";
+import { contains, type KeyRange, type RangeIndex } from "../keyspace/range-index.ts";
 import { maxKeyBytes } from "./check-request.ts";
 import {
   eventTypes,
@@ -16,24 +17,21 @@ import {
   type WatchResponse,
 } from "./messages.ts";
 
-/** Sends a response. Returns false if no more should follow until {@link WatchCall.drained}. */
-export type Send = (response: Draft<WatchResponse>) => boolean;
-
-/** The number of watchers of all calls. */
-export interface WatcherCount {
-  value: number;
+/** After either method returns false, no events follow until {@link WatchCall.drained}. */
+export interface WatchTransport {
+  /** Whether a response of about this size may be sent now. */
+  hasRoom(bytes: number): boolean;
+  send(response: Draft<WatchResponse>): boolean;
 }
 
-interface Watcher {
+export interface Watcher extends KeyRange {
+  readonly call: WatchCall;
   readonly id: number;
-  readonly key: string;
-  /** Exclusive. Undefined means no upper bound. */
-  readonly end: string | undefined;
   readonly prevKv: boolean;
   readonly progressNotify: boolean;
   readonly skipsPuts: boolean;
   readonly skipsDeletes: boolean;
-  /** The first revision that it has not been sent. */
+  /** It needs no change before this revision. */
   next: number;
 }
 
@@ -52,17 +50,20 @@ const firstChange = 2;
 
 export class WatchCall {
   readonly #keyspace: Keyspace;
-  readonly #sendResponse: Send;
-  readonly #count: WatcherCount;
+  readonly #transport: WatchTransport;
+  /** The watchers of all calls. */
+  readonly #index: RangeIndex<Watcher>;
+  /** The watchers that may have changes to be sent. The others need no history. */
+  readonly #behind = new Set<Watcher>();
   readonly #watchers = new Map<number, Watcher>();
   #nextId = 0;
   #isBlocked = false;
   #owesProgress = false;
 
-  constructor(keyspace: Keyspace, send: Send, count: WatcherCount) {
+  constructor(keyspace: Keyspace, transport: WatchTransport, index: RangeIndex<Watcher>) {
     this.#keyspace = keyspace;
-    this.#sendResponse = send;
-    this.#count = count;
+    this.#transport = transport;
+    this.#index = index;
   }
 
   receive({ create, cancel, progress }: WatchRequest): void {
@@ -73,6 +74,13 @@ export class WatchCall {
     this.deliver();
   }
 
+  /** Notes a change in a watcher's range, for the next {@link deliver}. */
+  changed(watcher: Watcher, revision: number): void {
+    if (revision < watcher.next || this.#behind.has(watcher)) return;
+    watcher.next = revision;
+    this.#behind.add(watcher);
+  }
+
   drained(): void {
     this.#isBlocked = false;
     this.deliver();
@@ -81,13 +89,18 @@ export class WatchCall {
   /** Sends the changes that the watchers have not seen, as far as the client reads them. */
   deliver(): void {
     const { revision } = this.#keyspace;
-    for (const watcher of this.#watchers.values())
-      while (!this.#isBlocked && watcher.next <= revision) this.#deliverBatch(watcher);
+    for (const watcher of this.#behind) {
+      if (this.#isBlocked) return;
+      // It goes to the end, so that a busy watcher does not hold the others back.
+      this.#behind.delete(watcher);
+      this.#deliverBatch(watcher);
+      if (watcher.next <= revision) this.#behind.add(watcher);
+    }
     if (!this.#owesProgress || this.#isBlocked) return;
     this.#owesProgress = false;
     // Progress promises that no earlier event is still to come, for any watcher of this call.
     const watchers = [...this.#watchers.values()];
-    if (watchers.length > 0 && watchers.every(({ next }) => next === revision + 1))
+    if (watchers.length > 0 && watchers.every(({ next }) => next <= revision + 1))
       this.#send({ watchId: noWatcher });
   }
 
@@ -95,14 +108,13 @@ export class WatchCall {
   notifyProgress(): void {
     this.deliver();
     for (const { id, progressNotify, next } of this.#watchers.values()) {
-      const isCurrent = next === this.#keyspace.revision + 1;
-      if (progressNotify && isCurrent && !this.#isBlocked) this.#send({ watchId: id });
+      const hasStarted = next <= this.#keyspace.revision + 1;
+      if (progressNotify && hasStarted && !this.#isBlocked) this.#send({ watchId: id });
     }
   }
 
   close(): void {
-    this.#count.value -= this.#watchers.size;
-    this.#watchers.clear();
+    for (const id of this.#watchers.keys()) this.#remove(id);
   }
 
   #create(request: WatchCreateRequest): void {
@@ -115,7 +127,8 @@ export class WatchCall {
       return;
     }
     const id = request.watchId || this.#freeId();
-    this.#watchers.set(id, {
+    const watcher: Watcher = {
+      call: this,
       id,
       key,
       end,
@@ -124,8 +137,10 @@ export class WatchCall {
       skipsPuts: filters.includes(watchFilters.noPut),
       skipsDeletes: filters.includes(watchFilters.noDelete),
       next: this.#firstRevision(request.startRevision),
-    });
-    this.#count.value++;
+    };
+    this.#watchers.set(id, watcher);
+    this.#index.add(watcher);
+    if (watcher.next <= this.#keyspace.revision) this.#behind.add(watcher);
     // Even if the start is compacted: Go's client waits for `created` first.
     this.#send({ watchId: id, created: true });
   }
@@ -137,7 +152,7 @@ export class WatchCall {
     if (!Number.isSafeInteger(id)) return "the watch ID is too large: use one below 2^53";
     if (Math.max(key.length, end?.length ?? 0) > maxKeyBytes + 1)
       return `the key is longer than ${maxKeyBytes} bytes`;
-    return this.#count.value < maxWatchers ? undefined : `there are already ${maxWatchers} watches`;
+    return this.#index.size < maxWatchers ? undefined : `there are already ${maxWatchers} watches`;
   }
 
   #freeId(): number {
@@ -152,14 +167,17 @@ export class WatchCall {
   }
 
   #remove(id: number): boolean {
-    const existed = this.#watchers.delete(id);
-    if (existed) this.#count.value--;
-    return existed;
+    const watcher = this.#watchers.get(id);
+    if (watcher === undefined) return false;
+    this.#watchers.delete(id);
+    this.#behind.delete(watcher);
+    this.#index.delete(watcher);
+    return true;
   }
 
   #deliverBatch(watcher: Watcher): void {
     const { compacted, revision } = this.#keyspace;
-    const { id: watchId, key, end } = watcher;
+    const watchId = watcher.id;
     // The change at the compacted revision has lost its previous value, which Kubernetes needs.
     if (watcher.next <= compacted) {
       watcher.next = Infinity;
@@ -172,12 +190,16 @@ export class WatchCall {
     let bytes = 0;
     let index = start;
     for (let kv = log[index]; kv !== undefined && bytes < batchBytes; kv = log[++index]) {
-      if (kv.key < key || (end !== undefined && kv.key >= end)) continue;
+      if (!contains(watcher, kv.key)) continue;
       const isDelete = kv.version === 0;
       if (isDelete ? watcher.skipsDeletes : watcher.skipsPuts) continue;
       const prevKv = watcher.prevKv ? unlessDeleted(kv.before) : undefined;
       (events ??= []).push({ type: isDelete ? eventTypes.delete : eventTypes.put, kv, prevKv });
       bytes += eventOverhead + 2 * kv.key.length + kv.value.length + (prevKv?.value.length ?? 0);
+    }
+    if (!this.#transport.hasRoom(bytes)) {
+      this.#isBlocked = true;
+      return;
     }
     watcher.next = log[index]?.modRevision ?? revision + 1;
     if (events !== undefined) this.#send({ watchId, events });
@@ -185,6 +207,6 @@ export class WatchCall {
 
   #send(response: Draft<WatchResponse>): void {
     const header = headerAt(this.#keyspace.revision);
-    if (!this.#sendResponse({ header, ...response })) this.#isBlocked = true;
+    if (!this.#transport.send({ header, ...response })) this.#isBlocked = true;
   }
 }

@@ -1,6 +1,5 @@
 /** Serves a store that this face has taken over. */
 
-import { BackendError } from "@engenho/sdk";
 import { Service } from "../protocol/service.ts";
 import { GrpcCalls } from "../server/grpc-calls.ts";
 import { repeat } from "../server/repeat.ts";
@@ -9,6 +8,7 @@ import { expireKeys } from "../storage/expire-keys.ts";
 import { openEngine } from "../storage/open-engine.ts";
 import { OutsideWrites } from "../storage/outside-writes.ts";
 import { detectionMs, type FaceContext } from "./face-context.ts";
+import { Heartbeat } from "./heartbeat.ts";
 
 /** How often keys are expired and outside writes are published. */
 const upkeepMs = 250;
@@ -30,17 +30,18 @@ export async function becomeActive(face: FaceContext, start: number): Promise<vo
   const { store, state, listener, monitor, clock, closing, onClose } = face;
   const every = (ms: number, task: () => Promise<void> | void): void =>
     onClose(repeat(clock, ms, task, () => monitor.suspectOutage()));
+  const heartbeat = new Heartbeat(face);
   if (state.isShared) {
     onClose(() => release(face));
     // Before the load, so that a long one does not look like a crash.
-    every(heartbeatMs, () => beat(face));
+    every(heartbeatMs, () => heartbeat.beat());
     // A heartbeat also confirms, but not while its write hangs.
     every(upkeepMs, () => state.refresh());
   }
 
   const engine = await openEngine(store, state, start, face);
-  const service = new Service(engine, face.url, face.maxHistoryBytes);
   const outside = new OutsideWrites(store, engine);
+  const service = new Service(engine, outside, face.url, face.maxHistoryBytes);
   onClose(() => outside.close());
   await outside.watch();
   await engine.confirmOwner();
@@ -50,22 +51,13 @@ export async function becomeActive(face: FaceContext, start: number): Promise<vo
   every(upkeepMs, () => outside.catchUp());
   every(rewatchMs, () => outside.watch());
   every(progressMs, () => service.notifyProgress());
+  if (!state.isShared) every(heartbeatMs, () => heartbeat.beatAfterFailure(engine.failedWrites));
 
-  const transitLimit = (): number => face.maxTransitBytes + 2 * engine.keyspace.bytes;
-  const calls = new GrpcCalls(service, transitLimit, callObserver(monitor));
+  const calls = new GrpcCalls(service, face.maxTransitBytes, callObserver(monitor));
+  every(1_000, () => calls.cancelStalled());
+  face.roles.active = { engine, heartbeat, maxHistoryBytes: face.maxHistoryBytes };
   listener.route(calls);
   if (state.isShared) every(upkeepMs, () => serveWhileConfirmed(face, calls));
-}
-
-async function beat({ state, warn }: FaceContext): Promise<void> {
-  try {
-    await state.beat();
-  } catch (error) {
-    // The monitor only reads, so it does not notice a store that refuses writes.
-    if (BackendError.is(error) && error.code !== "locked" && error.code !== "conflict")
-      warn(`cannot write a heartbeat, so a standby may take over: ${error.reason}`);
-    throw error;
-  }
 }
 
 /** A watch never asks the store, so it would stay open and silent after another face took over. */
@@ -76,7 +68,7 @@ function serveWhileConfirmed({ state, listener, monitor }: FaceContext, calls: G
   monitor.log(
     isConfirmed
       ? "this face is still the active one, and answers again"
-      : "warning: another face may have taken over: clients are disconnected until the store answers",
+      : "warning: the store does not answer, so this face cannot tell whether it is still the active one: clients are disconnected until it can",
   );
 }
 

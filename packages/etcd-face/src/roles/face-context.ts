@@ -3,6 +3,7 @@
 import type { StoreBackend } from "@engenho/sdk";
 import type { Monitor } from "@engenho/sdk/internal";
 import type { Listener } from "../server/listener.ts";
+import type { Roles } from "../server/face-metrics.ts";
 import type { EngineOptions } from "../storage/engine-options.ts";
 import type { StateRecord } from "../storage/state-record.ts";
 
@@ -11,6 +12,7 @@ export interface FaceContext extends EngineOptions {
   readonly state: StateRecord;
   readonly listener: Listener;
   readonly monitor: Monitor;
+  readonly roles: Roles;
   readonly url: string;
   /** Aborted when the face begins to close. */
   readonly closing: AbortSignal;

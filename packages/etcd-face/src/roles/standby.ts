@@ -16,9 +16,17 @@ export class Standby {
   /** How many reads in a row have found the record unchanged. */
   #quietReads = 0;
   #forwarder: Forwarder | undefined;
+  /** When it last read a record that it could replace. */
+  #readyAt = -Infinity;
+  #hasClaimFailed = false;
 
   constructor(face: FaceContext) {
     this.#face = face;
+  }
+
+  /** Whether nothing is known that would keep it from taking over. */
+  get isReady(): boolean {
+    return !this.#hasClaimFailed && this.#face.clock.now() - this.#readyAt <= detectionMs;
   }
 
   /** Resolves to the first revision once this face has taken over, or to undefined if it closes. */
@@ -29,7 +37,7 @@ export class Standby {
         const seen = await state.read();
         if (closing.aborted) break;
         if (seen === undefined || !this.#isTaken(seen)) {
-          const start = await state.claim(seen);
+          const start = await this.#claim(seen);
           this.#forwarder = undefined;
           listener.route(undefined);
           return start;
@@ -49,6 +57,15 @@ export class Standby {
     return undefined;
   }
 
+  async #claim(seen: State | undefined): Promise<number> {
+    try {
+      return await this.#face.state.claim(seen);
+    } catch (error) {
+      this.#hasClaimFailed = !BackendError.is(error, "conflict");
+      throw error;
+    }
+  }
+
   /** Counts a read. The owner is this face itself if the reply to its claim was lost. */
   #isTaken({ owner, revision, beat }: State): boolean {
     this.#quietReads = revision === this.#last?.revision ? this.#quietReads + 1 : 0;
@@ -60,6 +77,9 @@ export class Standby {
     const { listener, monitor, warn } = this.#face;
     const last = this.#last;
     this.#last = seen;
+    if (seen.beat !== undefined) this.#readyAt = this.#face.clock.now();
+    // Another face can write, so the failure may have passed.
+    if (seen.revision !== last?.revision) this.#hasClaimFailed = false;
     const { url, beat = 0 } = seen;
     if (seen.owner !== last?.owner) {
       this.#forwarder = undefined;

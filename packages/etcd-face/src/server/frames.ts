@@ -1,17 +1,10 @@
 /** gRPC's framing: each message follows a flag for compression and its length. */
 
 import { etcdError, unimplemented } from "../protocol/rpc-error.ts";
-import { framePrefixBytes } from "../protocol/service.ts";
+import { framePrefixBytes } from "../protocol/replies.ts";
 
 /** kube-apiserver accepts bodies of up to 3 MiB, and adds fields to them. */
 const maxMessageBytes = 4 * 2 ** 20;
-
-/** Fills in the prefix of a message that was encoded with room for it. */
-export function withPrefix(encoded: Buffer): Buffer {
-  encoded[0] = 0;
-  encoded.writeUInt32BE(encoded.length - framePrefixBytes, 1);
-  return encoded;
-}
 
 /** Splits the chunks of a stream into messages. */
 export class FrameReader {

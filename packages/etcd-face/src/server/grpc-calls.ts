@@ -1,6 +1,8 @@
 /** Serves gRPC calls on the streams of `node:http2`, which takes less CPU than a gRPC library. */
 
 import { constants, type ServerHttp2Stream } from "node:http2";
+import { systemClock } from "@engenho/sdk";
+import { TimeSlices } from "@engenho/sdk/internal";
 import { decodeRequest } from "../protocol/check-request.ts";
 import { watchMethod } from "../protocol/messages.ts";
 import {
@@ -10,8 +12,16 @@ import {
   toRpcError,
   unimplemented,
 } from "../protocol/rpc-error.ts";
-import { framePrefixBytes, type Service, type UnaryHandler } from "../protocol/service.ts";
-import { FrameReader, withPrefix } from "./frames.ts";
+import {
+  framePrefixBytes,
+  type Reply,
+  sliceBytes,
+  type Slices,
+  smallMessageBytes,
+  withPrefix,
+} from "../protocol/replies.ts";
+import type { Service, UnaryHandler } from "../protocol/service.ts";
+import { FrameReader } from "./frames.ts";
 import { TransitBudget } from "./transit-budget.ts";
 
 /** Receives the result of each call. `path` is undefined for a method that the face lacks. */
@@ -32,97 +42,125 @@ const maxOpenCalls = 16_384;
 const maxWaitingCalls = 4_096;
 const maxWaitingBytes = 128 * 2 ** 20;
 
-/** The number of open calls is enough of a limit for responses up to this size. */
-const smallResponseBytes = 4_096;
-
 const accepted = { ":status": 200, "content-type": "application/grpc" };
 const succeeded = { "grpc-status": "0" };
 const withTrailers = { waitForTrailers: true, sendDate: false };
 
+interface Call {
+  readonly stream: ServerHttp2Stream;
+  /** Undefined for a method that the face lacks. */
+  readonly path: string | undefined;
+  readonly startedAt: number;
+  isFinished: boolean;
+}
+
 export class GrpcCalls {
   readonly #service: Service;
   readonly #observe: CallObserver;
-  readonly #budget: TransitBudget<ServerHttp2Stream>;
+  /** There are two budgets, so that readers never keep writers waiting. */
+  readonly #requests: TransitBudget<Call>;
+  readonly #responses: TransitBudget<Call>;
   #openCalls = 0;
   #waitingCalls = 0;
   #waitingBytes = 0;
 
-  /** @param transitLimit The most bytes to hold for incomplete requests and unread responses. */
-  constructor(service: Service, transitLimit: () => number, observe: CallObserver) {
+  /** @param transitLimit The most bytes for incomplete requests, and for unread responses. */
+  constructor(service: Service, transitLimit: number, observe: CallObserver) {
     this.#service = service;
     this.#observe = observe;
-    this.#budget = new TransitBudget(transitLimit, (stream) =>
-      abort(stream, constants.NGHTTP2_ENHANCE_YOUR_CALM),
-    );
+    this.#requests = new TransitBudget(transitLimit, (call) => this.#cancel(call, "sending"));
+    this.#responses = new TransitBudget(transitLimit, (call) => this.#cancel(call, "reading"));
   }
 
   handle(stream: ServerHttp2Stream, path: string): void {
     const startedAt = performance.now();
     const handler = this.#service.unary.get(path);
     const isKnown = handler !== undefined || path === watchMethod.path;
-    const finish = (error?: unknown): void => {
-      const failure = error === undefined ? undefined : toRpcError(error);
-      if (failure !== undefined) sendError(stream, failure);
-      this.#observe(isKnown ? path : undefined, failure, startedAt);
-    };
+    const call: Call = { stream, path: isKnown ? path : undefined, startedAt, isFinished: false };
     if (!isKnown) {
-      finish(unimplemented(path.slice(0, 100)));
+      this.#finish(call, unimplemented(path.slice(0, 100)));
       return;
     }
     if (this.#openCalls >= maxOpenCalls) {
-      finish(etcdError("tooManyRequests"));
+      this.#finish(call, etcdError("tooManyRequests"));
       return;
     }
     this.#openCalls++;
     stream.on("close", () => {
       this.#openCalls--;
-      this.#budget.hold(stream, 0);
+      this.#requests.remove(call);
+      this.#responses.remove(call);
     });
-    if (handler === undefined) this.#watch(stream, finish);
-    else this.#unary(stream, handler, finish);
+    if (handler === undefined) this.#watch(call);
+    else this.#unary(call, handler);
   }
 
-  #unary(
-    stream: ServerHttp2Stream,
-    handler: UnaryHandler,
-    finish: (error?: unknown) => void,
-  ): void {
+  /** Call it once a second. */
+  cancelStalled(): void {
+    this.#requests.cancelStalled();
+    this.#responses.cancelStalled();
+  }
+
+  #cancel(call: Call, activity: string): void {
+    const client = call.stream.session?.socket.remoteAddress ?? "an unknown address";
+    abort(call.stream, constants.NGHTTP2_ENHANCE_YOUR_CALM);
+    const message = `cancelled, because the client at ${client} has stopped ${activity}: check that client`;
+    this.#finish(call, new RpcError("ResourceExhausted", message));
+  }
+
+  #finish(call: Call, error?: unknown): void {
+    if (call.isFinished) return;
+    call.isFinished = true;
+    const failure = error === undefined ? undefined : toRpcError(error);
+    if (failure !== undefined) sendError(call.stream, failure);
+    this.#observe(call.path, failure, call.startedAt);
+  }
+
+  /** Accounts for an incomplete request. The rest of a large one waits for room. */
+  #holdRequest(call: Call, bytes: number): void {
+    const requests = this.#requests;
+    if (bytes <= smallMessageBytes) requests.remove(call);
+    else if (requests.hasRoom || requests.isHolding(call)) requests.hold(call, bytes);
+    else {
+      call.stream.pause();
+      requests.whenRoom(call, () => {
+        requests.hold(call, bytes);
+        call.stream.resume();
+      });
+    }
+  }
+
+  #unary(call: Call, handler: UnaryHandler): void {
     let frames: FrameReader | undefined = new FrameReader();
-    stream.on("data", (chunk: Buffer) => {
+    call.stream.on("data", (chunk: Buffer) => {
       if (frames === undefined) return;
       try {
         const [request] = frames.push(chunk);
-        this.#budget.hold(stream, request === undefined ? frames.heldBytes : 0);
+        this.#holdRequest(call, request === undefined ? frames.heldBytes : 0);
         if (request === undefined) return;
         frames = undefined;
-        this.#answer(stream, handler, request, finish);
+        this.#answer(call, handler, request);
       } catch (error) {
         frames = undefined;
-        finish(error);
+        this.#finish(call, error);
       }
     });
-    stream.on("end", () => {
+    call.stream.on("end", () => {
       if (frames !== undefined)
-        finish(new RpcError("InvalidArgument", "the request ended before a complete message"));
+        this.#finish(
+          call,
+          new RpcError("InvalidArgument", "the request ended before a complete message"),
+        );
     });
   }
 
-  #answer(
-    stream: ServerHttp2Stream,
-    handler: UnaryHandler,
-    request: Buffer,
-    finish: (error?: unknown) => void,
-  ): void {
+  #answer(call: Call, handler: UnaryHandler, request: Buffer): void {
     const { length } = request;
     if (this.#waitingCalls >= maxWaitingCalls || this.#waitingBytes + length > maxWaitingBytes)
       throw etcdError("tooManyRequests");
-    const respond = (response: Buffer): void => {
-      this.#respond(stream, response);
-      finish();
-    };
     const result = handler(request);
     if (!(result instanceof Promise)) {
-      respond(result);
+      this.#respond(call, result);
       return;
     }
     this.#waitingCalls++;
@@ -132,57 +170,98 @@ export class GrpcCalls {
       this.#waitingBytes -= length;
     };
     result.then(release, release);
-    result.then(respond, finish);
+    result.then(
+      (reply) => this.#respond(call, reply),
+      (error: unknown) => this.#finish(call, error),
+    );
   }
 
-  #respond(stream: ServerHttp2Stream, response: Buffer): void {
+  #respond(call: Call, reply: Reply): void {
+    const { stream } = call;
+    if (isGone(stream)) this.#abandoned(call);
+    else if (Buffer.isBuffer(reply)) {
+      beginResponse(stream);
+      stream.end(reply);
+      this.#finish(call);
+    } else {
+      stream.on("close", () => this.#abandoned(call));
+      this.#responses.whenRoom(call, () => {
+        this.#responses.hold(call, sliceBytes);
+        this.#sendSlices(call, reply).catch((error: unknown) => this.#finish(call, error));
+      });
+    }
+  }
+
+  #abandoned(call: Call): void {
+    if (!call.isFinished) this.#finish(call, new RpcError("Canceled", "the client has gone"));
+  }
+
+  async #sendSlices(call: Call, slices: Slices): Promise<void> {
+    const { stream } = call;
+    const time = TimeSlices.of(systemClock);
+    if (time.isOver) await time.pause();
+    for (const slice of slices) {
+      if (isGone(stream)) return;
+      this.#responses.hold(call, Math.max(sliceBytes, slice?.length ?? 0));
+      if (slice !== undefined) {
+        if (!stream.headersSent) beginResponse(stream);
+        await new Promise((resolve) => void stream.write(slice, resolve));
+      }
+      if (time.isOver) await time.pause();
+    }
     if (isGone(stream)) return;
-    stream.respond(accepted, withTrailers);
-    stream.on("wantTrailers", () => stream.sendTrailers(succeeded));
-    stream.end(withPrefix(response));
-    if (response.length > smallResponseBytes) this.#budget.hold(stream, response.length);
+    stream.end();
+    this.#responses.remove(call);
+    this.#finish(call);
   }
 
-  #watch(stream: ServerHttp2Stream, finish: (error?: unknown) => void): void {
+  #watch(call: Call): void {
+    const { stream } = call;
+    const responses = this.#responses;
     const frames = new FrameReader();
-    const account = (): void => {
-      const unread = stream.writableNeedDrain ? stream.writableLength + streamWindowBytes : 0;
-      this.#budget.hold(stream, unread + frames.heldBytes);
-    };
     stream.respond(accepted, withTrailers);
-    const call = this.#service.startWatch((response) => {
-      if (isGone(stream) || !stream.writable) return false;
-      const encoded = watchMethod.response.encode(response, framePrefixBytes);
-      if (stream.write(withPrefix(encoded))) return true;
-      // Further requests would add responses that the client does not read.
-      stream.pause();
-      account();
-      return false;
+    const watch = this.#service.startWatch({
+      hasRoom(bytes) {
+        if (bytes <= smallMessageBytes || responses.hasRoom) return true;
+        responses.whenRoom(call, () => watch.drained());
+        return false;
+      },
+      send(response) {
+        if (isGone(stream) || !stream.writable) return false;
+        const encoded = watchMethod.response.encode(response, framePrefixBytes);
+        if (stream.write(withPrefix(encoded))) return true;
+        // Further requests would add responses that the client does not read.
+        stream.pause();
+        responses.hold(call, stream.writableLength + streamWindowBytes);
+        return false;
+      },
     });
-    let hasEnded = false;
     const end = (error?: unknown): void => {
-      if (hasEnded) return;
-      hasEnded = true;
-      this.#service.endWatch(call);
-      finish(error);
+      this.#service.endWatch(watch);
+      this.#finish(call, error);
     };
     stream.on("drain", () => {
-      account();
+      responses.remove(call);
       stream.resume();
-      call.drained();
+      watch.drained();
     });
     stream.on("data", (chunk: Buffer) => {
-      if (hasEnded) return;
+      if (call.isFinished) return;
       try {
         for (const request of frames.push(chunk))
-          call.receive(decodeRequest(watchMethod.request, request));
-        account();
+          watch.receive(decodeRequest(watchMethod.request, request));
+        this.#holdRequest(call, frames.heldBytes);
       } catch (error) {
         end(error);
       }
     });
     stream.on("close", () => end());
   }
+}
+
+function beginResponse(stream: ServerHttp2Stream): void {
+  stream.respond(accepted, withTrailers);
+  stream.on("wantTrailers", () => stream.sendTrailers(succeeded));
 }
 
 function isGone(stream: ServerHttp2Stream): boolean {

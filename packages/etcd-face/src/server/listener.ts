@@ -19,8 +19,15 @@ export interface Page {
   readonly body: string | Uint8Array;
 }
 
+export interface PageRequest {
+  readonly path: string;
+  readonly query: URLSearchParams;
+  /** The `Host` header, or `:authority`. */
+  readonly host: string;
+}
+
 /** Resolves to undefined for an unknown path. */
-type PageHandler = (path: string, host: string) => Promise<Page | undefined>;
+type PageHandler = (request: PageRequest) => Promise<Page | undefined>;
 
 /** kube-apiserver opens a connection for each resource, including each custom one. */
 const maxConnections = 8_192;
@@ -173,7 +180,8 @@ export class Listener {
   }
 
   async #pageAt(url = "", host = ""): Promise<Page> {
-    return (await this.#onPage(url.split("?", 1)[0] ?? "", host)) ?? notFound;
+    const [path = "", search] = url.split("?", 2);
+    return (await this.#onPage({ path, query: new URLSearchParams(search), host })) ?? notFound;
   }
 
   #http2Server(): Server {

@@ -1,45 +1,54 @@
 /** The plain HTTP pages that tools expect of etcd, and the face's health checks and metrics. */
 
-import type { Monitor } from "@engenho/sdk/internal";
+import { metricsText, type Monitor } from "@engenho/sdk/internal";
 import { etcdVersion } from "../protocol/service.ts";
-import type { Page } from "./listener.ts";
+import { type Answering, faceMetrics } from "./face-metrics.ts";
+import type { Page, PageRequest } from "./listener.ts";
 
-/** The face that answers a page. Through a standby, that is the active one. */
-interface Answering {
-  readonly url: string;
-  readonly isServing: boolean;
-}
-
-const notServing = "this face is not active: the server's log has the reason";
-
-/** Returns undefined for an unknown path. */
+/**
+ * Returns undefined for an unknown path.
+ *
+ * @param isClientPort There, a standby answers only if it cannot forward, and so is not ready.
+ */
 export async function statusPage(
-  path: string,
+  { path, query }: PageRequest,
   monitor: Monitor,
   face: Answering,
+  isClientPort: boolean,
 ): Promise<Page | undefined> {
   if (path === "/version")
     return jsonPage(200, { etcdserver: etcdVersion, etcdcluster: etcdVersion });
+  const problem = problemOf(face, isClientPort);
+  const explained = `${problem}: the server's log has the reason`;
   if (path === "/health") {
-    if (!face.isServing) return jsonPage(503, { health: "false", reason: notServing });
+    if (problem !== undefined) return unhealthy(explained);
+    if (face.active?.engine.quota.hasAlarm === true && !query.has("exclude", "NOSPACE"))
+      return unhealthy("ALARM NOSPACE");
     return (await monitor.answer("/readyz"))?.code === 200
       ? jsonPage(200, { health: "true", reason: "" })
-      : jsonPage(503, { health: "false", reason: "the store is unavailable" });
+      : unhealthy("the store is unavailable");
   }
-  if (!face.isServing && (path === "/readyz" || path === "/healthz"))
-    return { code: 503, contentType: "text/plain; charset=utf-8", body: `[-]${notServing}\n` };
+  if (problem !== undefined && (path === "/readyz" || path === "/healthz"))
+    return { code: 503, contentType: "text/plain; charset=utf-8", body: `[-]${explained}\n` };
   const page = await monitor.answer(path);
-  return page && path === "/metrics" ? { ...page, body: page.body + activeMetric(face) } : page;
+  if (page === undefined || path !== "/metrics") return page;
+  return { ...page, body: page.body + metricsText(faceMetrics(face)) };
+}
+
+function problemOf(
+  { isServing, active, standby }: Answering,
+  isClientPort: boolean,
+): string | undefined {
+  if (standby !== undefined && !isClientPort)
+    return standby.isReady ? undefined : "this standby could not take over";
+  if (!isServing) return "this face is not active";
+  return active?.heartbeat.isWritable === false ? "the store does not accept writes" : undefined;
+}
+
+function unhealthy(reason: string): Page {
+  return jsonPage(503, { health: "false", reason });
 }
 
 function jsonPage(code: number, value: object): Page {
   return { code, contentType: "application/json", body: JSON.stringify(value) };
-}
-
-function activeMetric({ url, isServing }: Answering): string {
-  const name = "engenho_etcd_face_active";
-  return `# HELP ${name} 1 if the face that these metrics describe answers calls.
-# TYPE ${name} gauge
-${name}{url=${JSON.stringify(url)}} ${Number(isServing)}
-`;
 }

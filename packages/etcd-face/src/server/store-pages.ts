@@ -4,17 +4,14 @@
  */
 
 import { BackendError, type StoreBackend } from "@engenho/sdk";
-import type { Page } from "./listener.ts";
+import type { Page, PageRequest } from "./listener.ts";
 
 const snapshotPath = "/engenho/v1/snapshot";
 const diagnosticsPath = "/engenho/v1/diagnostics";
 
 const loopbackHost = /^(?:localhost|127(?:\.\d+){3}|\[::1\])(?::\d+)?$/i;
 
-export interface StorePageRequest {
-  readonly path: string;
-  /** The `Host` header, or `:authority`. */
-  readonly host: string;
+export interface StorePageRequest extends PageRequest {
   /** With TLS, the listener has checked the client's certificate. */
   readonly hasTls: boolean;
 }

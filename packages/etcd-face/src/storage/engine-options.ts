@@ -10,7 +10,7 @@ export interface Tuning {
   readonly revisionBlock: number;
   /** The memory for old versions, beyond which the oldest are compacted. */
   readonly maxHistoryBytes: number;
-  /** The memory for requests and responses in transit, besides twice the size of the data. */
+  /** The memory for incomplete requests, and again for unread responses. */
   readonly maxTransitBytes: number;
 }
 

@@ -8,10 +8,12 @@ import {
   type ResourceRef,
   type StoreBackend,
 } from "@engenho/sdk";
+import { rollbackCount } from "@engenho/sdk/internal";
 import { KeyLocks } from "../keyspace/key-locks.ts";
 import { Keyspace } from "../keyspace/keyspace.ts";
 import { Leases } from "../keyspace/leases.ts";
 import { Publisher } from "../keyspace/publisher.ts";
+import { Quota } from "../keyspace/quota.ts";
 import { type KeyValue, noBytes } from "../protocol/messages.ts";
 import { etcdError, RpcError, toRpcError } from "../protocol/rpc-error.ts";
 import { isInSharedPart } from "./check-store.ts";
@@ -32,8 +34,12 @@ import { encodeKey } from "./stored-key.ts";
 const maxWaitMs = 1_000;
 const stalledWaitMs = 5;
 
-/** The memory that a key takes in the face and the store's cache, besides its key and value. */
-const keyOverhead = 2_048;
+/**
+ * Only a few large values of a kind go to the store at once. Otherwise heartbeats and Leases would
+ * queue there behind a whole burst.
+ */
+const largeValueBytes = 128 * 1024;
+const largeWritesAtOnce = 16;
 
 /** The new content of a key. Undefined deletes it. */
 export type Content = { readonly value: Uint8Array; readonly lease: number } | undefined;
@@ -55,16 +61,19 @@ export interface Loaded {
   readonly keys: readonly KeyValue[];
   readonly revision: number;
   readonly cursors: ReadonlyMap<string, Cursor>;
+  /** The store's count of rollbacks before the load. */
+  readonly rollbacks: number;
 }
 
 export class Engine {
   readonly keyspace: Keyspace;
   readonly leases: Leases;
+  readonly quota: Quota;
   readonly homes: Homes;
   /** The point in time at which each kind was loaded. */
   readonly loadedAt: ReadonlyMap<string, Cursor>;
   /** Called for each published change. */
-  onPublish: () => void = () => {};
+  onPublish: (change: KeyValue) => void = () => {};
   readonly #store: StoreBackend;
   readonly #options: EngineOptions;
   readonly #state: StateRecord;
@@ -73,9 +82,14 @@ export class Engine {
   readonly #publisher: Publisher;
   readonly #stalledKinds = new StalledKinds();
   readonly #locks = new KeyLocks();
+  readonly #lanes = new KeyLocks();
   /** The keys whose last write may or may not have happened. */
   readonly #doubtful = new Set<string>();
   #issued: number;
+  #largeWrites = 0;
+  #failedWrites = 0;
+  #seenRollbacks: number;
+  #repairedRollbacks: number;
   #isStopped = false;
 
   constructor(store: StoreBackend, options: EngineOptions, loaded: Loaded) {
@@ -89,6 +103,9 @@ export class Engine {
     this.homes = loaded.homes;
     this.loadedAt = loaded.cursors;
     this.keyspace = new Keyspace(loaded.keys, loaded.revision);
+    this.quota = new Quota(this.keyspace, options.maxBytes);
+    this.#seenRollbacks = loaded.rollbacks;
+    this.#repairedRollbacks = loaded.rollbacks;
     this.leases = new Leases(options.now);
     for (const key of loaded.keys) this.leases.track(undefined, key);
   }
@@ -98,6 +115,23 @@ export class Engine {
     return this.#state.isShared;
   }
 
+  /** How many writes the store has refused or not confirmed. */
+  get failedWrites(): number {
+    return this.#failedWrites;
+  }
+
+  /** Whether the keys may include writes that the store has lost, as {@link confirmOwner} finds. */
+  get hasLostWrites(): boolean {
+    return this.#seenRollbacks !== this.#repairedRollbacks;
+  }
+
+  /** @param compareAll Publishes every difference between the keys and the store. */
+  async repairLostWrites(compareAll: () => Promise<void>): Promise<void> {
+    const rollbacks = this.#seenRollbacks;
+    await compareAll();
+    this.#repairedRollbacks = rollbacks;
+  }
+
   /** Refuses further writes. The store stays open. */
   stop(): void {
     this.#isStopped = true;
@@ -105,7 +139,9 @@ export class Engine {
 
   /** @throws BackendError If another face has taken over, or the store does not answer. */
   async confirmOwner(): Promise<void> {
-    if (this.isShared) await this.#state.confirm();
+    if (!this.isShared) return;
+    await this.#state.confirm();
+    this.#seenRollbacks = rollbackCount(this.#store.diagnostics());
   }
 
   /** Writes the state record again if a restore has replaced it. */
@@ -132,15 +168,19 @@ export class Engine {
    * @throws RpcError
    */
   async write(key: string, content: Content): Promise<number> {
-    if (content !== undefined) this.#checkSpace(key, content.value);
+    if (content !== undefined) this.quota.check(key, content.value);
     const home = this.homes.of(key) ?? this.homes.add(key, this.#freeRef(key));
     try {
       if (this.#stalledKinds.isFull(home.ref.kind))
         throw new RpcError("Unavailable", `the store does not answer writes of ${home.ref.kind}`);
-      for (let attempt = 0; ; attempt++) {
-        const revision = await this.#attempt(home, content, attempt);
-        if (revision !== undefined) return revision;
-      }
+      if ((content?.value.length ?? 0) < largeValueBytes)
+        return await this.#storeInOrder(home, content);
+      const lane = `${this.#largeWrites++ % largeWritesAtOnce} ${home.ref.kind}`;
+      return await this.#lanes.run(lane, () => this.#storeInOrder(home, content));
+    } catch (error) {
+      const isTooLarge = error instanceof RpcError && error.status === "InvalidArgument";
+      if (!isTooLarge && !(error instanceof OutdatedError)) this.#failedWrites++;
+      throw error;
     } finally {
       if (!this.#doubtful.has(key)) this.#vacate(key);
     }
@@ -159,6 +199,13 @@ export class Engine {
     }
     const locked = key;
     await this.withKey(locked, () => this.#absorb(locked, ref));
+  }
+
+  async #storeInOrder(home: Home, content: Content): Promise<number> {
+    for (let attempt = 0; ; attempt++) {
+      const revision = await this.#attempt(home, content, attempt);
+      if (revision !== undefined) return revision;
+    }
   }
 
   /** Resolves to undefined if the write was stored but overtaken, and so needs a later revision. */
@@ -184,7 +231,9 @@ export class Engine {
     try {
       await (encoded ? this.#sender.put(home, encoded.envelope) : this.#sender.delete(home));
       hasEffect = true;
-      if (this.isShared) await this.#state.confirm();
+      // A repeated delete sends nothing, so it does not bring the cache up to date.
+      if (this.isShared && (attempt > 0 || !this.#state.covers(home.ref)))
+        await this.#state.confirm();
     } catch (error) {
       this.#publisher.drop(turn);
       this.#stalledKinds.answered(kind, { wasOvertaken, isStored: false });
@@ -227,7 +276,7 @@ export class Engine {
     this.leases.track(this.keyspace.get(change.key), change);
     this.#layout.track(change.key, change.value);
     this.keyspace.publish(change);
-    this.onPublish();
+    this.onPublish(change);
   }
 
   /** Until the write is settled, the key can be read, but not written. */
@@ -315,17 +364,6 @@ export class Engine {
   #setUnusable(ref: ResourceRef, exists: boolean): void {
     if (exists && this.homes.isFree(ref)) this.#options.warn(unusableWarning([ref]));
     this.homes.setUnusable(ref, exists);
-  }
-
-  #checkSpace(key: string, value: Uint8Array): void {
-    const { bytes, keyCount } = this.keyspace;
-    const before = this.keyspace.get(key);
-    const growth =
-      before === undefined
-        ? key.length + value.length + keyOverhead
-        : value.length - before.value.length;
-    if (growth > 0 && bytes + keyCount * keyOverhead + growth > this.#options.maxBytes)
-      throw etcdError("noSpace");
   }
 
   #freeRef(key: string): ResourceRef {

@@ -1,7 +1,7 @@
 /** Loads a store that this face has taken over. */
 
 import { BackendError, formatReference, type StoreBackend } from "@engenho/sdk";
-import { etcdRecordKinds } from "@engenho/sdk/internal";
+import { etcdRecordKinds, rollbackCount } from "@engenho/sdk/internal";
 import { Engine, type Loaded } from "./engine.ts";
 import type { EngineOptions } from "./engine-options.ts";
 import { type Home, Homes } from "./homes.ts";
@@ -24,13 +24,14 @@ export async function openEngine(
 ): Promise<Engine> {
   const layout = new Layout(options.prefix);
   const homes = new Homes();
+  const rollbacks = rollbackCount(store.diagnostics());
   const { found, leftovers, cursors } = await loadKeys(store, layout, homes, options.warn);
   let revision = start;
   for (const { modRevision } of found) revision = Math.max(revision, modRevision + 2);
   if (revision >= state.ceiling) await state.raise(revision);
   const adoptedAt = { createRevision: revision - 1, modRevision: revision - 1 };
   const keys = found.map((key) => (key.isAdopted ? { ...key, ...adoptedAt } : key));
-  const loaded = { state, layout, homes, keys, revision, cursors };
+  const loaded = { state, layout, homes, keys, revision, cursors, rollbacks };
   await moveKeysToKinds(new Sender(store), loaded, leftovers, options.warn);
   warnOfMissingNamespaces(homes, options.warn);
   return new Engine(store, options, loaded);

@@ -13,6 +13,14 @@ import type { Engine } from "./engine.ts";
 import { definitionKind } from "./layout.ts";
 import { kindsToRead, withoutCopies } from "./load-keys.ts";
 
+/** Few enough to leave the store to clients. */
+const absorbedAtOnce = 64;
+
+interface KindWatch {
+  readonly stop: AbortController;
+  readonly ended: Promise<void>;
+}
+
 /** What the store last reported about a resource. */
 interface Sighting {
   readonly ref: ResourceRef;
@@ -27,8 +35,7 @@ interface Sighting {
 export class OutsideWrites {
   readonly #store: StoreBackend;
   readonly #engine: Engine;
-  readonly #stop = new AbortController();
-  readonly #watches = new Map<string, Promise<void>>();
+  readonly #watches = new Map<string, KindWatch>();
   readonly #sightings = new Map<string, Sighting>();
   /** The kinds whose changes may have been missed. */
   readonly #kindsToList = new Set<string>();
@@ -36,6 +43,8 @@ export class OutsideWrites {
   readonly #firstCursors: Map<string, Cursor>;
   #hasStateChanged = false;
   #wasReset = false;
+  #catchingUp: Promise<void> | undefined;
+  #isClosed = false;
 
   constructor(store: StoreBackend, engine: Engine) {
     this.#store = store;
@@ -43,15 +52,31 @@ export class OutsideWrites {
     this.#firstCursors = new Map(store.capabilities.resume ? engine.loadedAt : []);
   }
 
-  /** Opens the watches that are missing, because they have failed or their kind is new. */
+  /** Opens the watches that have failed or whose kind is new, and ends those of empty kinds. */
   async watch(): Promise<void> {
     this.#follow(etcdRecordKinds.state);
     if (!this.#store.capabilities.externalWrites) return;
-    for (const kind of await kindsToRead(this.#store)) this.#follow(kind);
+    const kinds = new Set([etcdRecordKinds.state, ...(await kindsToRead(this.#store))]);
+    for (const kind of kinds) this.#follow(kind);
+    for (const [kind, { stop }] of this.#watches) if (!kinds.has(kind)) stop.abort();
   }
 
   /** Publishes the changes that the face did not make. After a failure, the next call continues. */
-  async catchUp(): Promise<void> {
+  catchUp(): Promise<void> {
+    return (this.#catchingUp ??= this.#catchUp().finally(() => {
+      this.#catchingUp = undefined;
+    }));
+  }
+
+  #catchUp(): Promise<void> {
+    if (!this.#engine.hasLostWrites) return this.#publishChanges();
+    // The outage before a rollback may have ended the watch that would report it.
+    this.#hasStateChanged = true;
+    this.#wasReset = true;
+    return this.#engine.repairLostWrites(() => this.#publishChanges());
+  }
+
+  async #publishChanges(): Promise<void> {
     if (this.#hasStateChanged) await this.#checkState();
     try {
       if (this.#wasReset) await this.#listEverything();
@@ -66,24 +91,32 @@ export class OutsideWrites {
     const sightings = [...this.#sightings.values()];
     for (const sighting of sightings)
       if (sighting.ref.kind === definitionKind) await this.#absorb(sighting);
-    for (const sighting of sightings)
-      if (sighting.ref.kind !== definitionKind) await this.#absorb(sighting);
+    const others = sightings.filter(({ ref }) => ref.kind !== definitionKind);
+    for (let start = 0; start < others.length; start += absorbedAtOnce) {
+      const batch = others.slice(start, start + absorbedAtOnce);
+      await Promise.all(batch.map((sighting) => this.#absorb(sighting)));
+    }
   }
 
   async close(): Promise<void> {
-    this.#stop.abort();
-    await Promise.all(this.#watches.values());
+    this.#isClosed = true;
+    const watches = [...this.#watches.values()];
+    for (const { stop } of watches) stop.abort();
+    await Promise.all(watches.map(({ ended }) => ended));
   }
 
   #follow(kind: string): void {
-    if (this.#watches.has(kind) || this.#stop.signal.aborted) return;
-    const ended = (): void => void this.#watches.delete(kind);
-    this.#watches.set(kind, this.#consume(kind).then(ended, ended));
+    if (this.#watches.has(kind) || this.#isClosed) return;
+    const stop = new AbortController();
+    const forget = (): void => {
+      this.#watches.delete(kind);
+      // Its last deletes may not have been delivered, and an empty kind gets no new watch.
+      if (kind !== etcdRecordKinds.state) this.#kindsToList.add(kind);
+    };
+    this.#watches.set(kind, { stop, ended: this.#consume(kind, stop.signal).then(forget, forget) });
   }
 
-  async #consume(kind: string): Promise<void> {
-    // A signal for each watch, because Node warns of many listeners on one.
-    const signal = AbortSignal.any([this.#stop.signal]);
+  async #consume(kind: string, signal: AbortSignal): Promise<void> {
     const since = this.#firstCursors.get(kind);
     this.#firstCursors.delete(kind);
     const options = since === undefined ? { signal } : { signal, since };
@@ -157,11 +190,12 @@ export class OutsideWrites {
   }
 
   async #absorb(sighting: Sighting): Promise<void> {
-    if (this.#stop.signal.aborted) return;
+    if (this.#isClosed) return;
     const { ref } = sighting;
     const home = this.#engine.homes.at(ref);
     // Most events are the face's own writes, which are known once they have finished.
-    if (home !== undefined && this.#engine.isBusy(home.key)) return;
+    const isBusy = home !== undefined && this.#engine.isBusy(home.key);
+    if (isBusy && !this.#engine.hasLostWrites) return;
     if (!this.#isKnown(sighting)) await this.#engine.absorb(ref);
     const id = referenceKey(ref);
     if (this.#sightings.get(id) === sighting) this.#sightings.delete(id);

@@ -55,8 +55,16 @@ export function readResource({ ref, body }: Resource, layout: Layout): FoundKey 
   const value = adoptedValue(envelope, objectRef);
   if (value === undefined) return undefined;
   const format = referenceKey(objectRef) === referenceKey(ref) ? undefined : "json";
-  const revisions = { createRevision: 0, modRevision: 0, version: 1 };
-  return { key, ...revisions, value, lease: 0, isAdopted: true, format };
+  return {
+    key,
+    createRevision: 0,
+    modRevision: 0,
+    version: 1,
+    value,
+    lease: 0,
+    isAdopted: true,
+    format,
+  };
 }
 
 function adoptedValue(envelope: Envelope, objectRef: ResourceRef): Uint8Array | undefined {

@@ -8,9 +8,11 @@ import {
   BackendError,
   decodeEnvelope,
   type Resource,
+  type ResourceRef,
   type Revision,
   type StoreBackend,
 } from "@engenho/sdk";
+import { cachedRevision, capabilitiesFor } from "@engenho/sdk/internal";
 import { hasPreconditions, isInSharedPart, stateRef } from "./check-store.ts";
 import type { Tuning } from "./engine-options.ts";
 import { findResource } from "./read-resource.ts";
@@ -152,6 +154,18 @@ export class StateRecord {
     this.#confirmedAt = -Infinity;
     this.#options.onLost(error);
     throw error;
+  }
+
+  /**
+   * Whether a write that the store has just answered came before any takeover. The store's cache
+   * has then reached that write, so it shows the record as it was at that point, or later. If this
+   * returns false, {@link confirm} decides.
+   */
+  covers(written: ResourceRef): boolean {
+    const store = this.#store;
+    // The parts of a mix have no common order.
+    if (capabilitiesFor(store, written) !== capabilitiesFor(store, stateRef)) return false;
+    return this.#revision !== undefined && cachedRevision(store, stateRef) === this.#revision;
   }
 
   /**

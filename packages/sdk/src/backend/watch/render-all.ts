@@ -33,8 +33,7 @@ export async function renderAll(
   const isShared = format === "native" && sharesBytes in options;
   const items: Resource[] = [];
   for (const entry of entries) {
-    const item = renderer.leniently(entry, format);
-    items.push(isShared ? { ...item, body: entry.envelope } : item);
+    items.push(isShared ? renderer.shared(entry) : renderer.leniently(entry, format));
     if (items.length % renderedAtOnce !== 0 || !slices.isOver) continue;
     await slices.pause();
     if (signal?.aborted === true) {

@@ -14,7 +14,7 @@ import { copyOfPayload, type Entry, payloadOf } from "../cache/entry.ts";
 import type { Domain } from "../domain.ts";
 import { Translations } from "./translations.ts";
 
-/** Renders the entries of one store. Every returned body is a copy. */
+/** Renders the entries of one store. Every body but that of `shared` is a copy. */
 export class Renderer {
   readonly #adapters: AdapterRegistry;
   readonly #domain: Domain;
@@ -37,9 +37,12 @@ export class Renderer {
    * @throws BackendError `unsupported_format` if it cannot be translated.
    */
   strictly(entry: Entry, format: ResourceFormat): Resource {
-    if (this.#positions !== undefined)
-      entry.position ??= String(this.#positions.of(entry.revision));
-    return resourceOf(entry, this.#body(entry, format), format);
+    return resourceOf(this.#positioned(entry), this.#body(entry, format), format);
+  }
+
+  /** Renders an entry with the cache's own envelope, which the caller must not modify. */
+  shared(entry: Entry): Resource {
+    return resourceOf(this.#positioned(entry), entry.envelope, "native");
   }
 
   /** Renders an entry in this format if possible, and otherwise in its stored format. */
@@ -66,6 +69,12 @@ export class Renderer {
       this.#labels.set(entry, labels);
     }
     return labels;
+  }
+
+  #positioned(entry: Entry): Entry {
+    if (this.#positions !== undefined)
+      entry.position ??= String(this.#positions.of(entry.revision));
+    return entry;
   }
 
   #body(entry: Entry, format: ResourceFormat): Uint8Array {

@@ -81,6 +81,11 @@ export function gauge(name: string, help: string, value: number): Metric {
   return { name, type: "gauge", help, samples: [{ value }] };
 }
 
+/** A metric that has one value, which only goes up. */
+export function counter(name: string, help: string, value: number): Metric {
+  return { name, type: "counter", help, samples: [{ value }] };
+}
+
 /** The metrics that Prometheus' client libraries report for every process. */
 export function processMetrics(): readonly Metric[] {
   const { user, system } = process.cpuUsage();

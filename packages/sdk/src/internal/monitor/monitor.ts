@@ -4,9 +4,16 @@ import { SharedCall } from "../../backend/async/shared-call.ts";
 import { type Clock, systemClock } from "../../backend/index.ts";
 import { BackendError, type Diagnostics, type StoreBackend } from "../../contract/index.ts";
 import { visible } from "../visible.ts";
-import { gauge, metricsText, processMetrics, RequestMetrics } from "./metrics.ts";
+import { counter, gauge, metricsText, processMetrics, RequestMetrics } from "./metrics.ts";
 import { RateLimit } from "./rate-limit.ts";
-import { failureOf, isDisconnected, probe, problemsOf, rollbacksOf } from "./store-health.ts";
+import {
+  failureOf,
+  isDisconnected,
+  probe,
+  problemsOf,
+  rollbackCount,
+  rollbacksOf,
+} from "./store-health.ts";
 
 /** How often the store's diagnostics are read, and how often an unavailable store is tried. */
 const checkMs = 1_000;
@@ -152,6 +159,11 @@ export class Monitor {
         "engenho_store_problems",
         "Problems that the store reports, such as a failing clean-up.",
         problemsOf(diagnostics).length,
+      ),
+      counter(
+        "engenho_store_rollbacks_total",
+        "Times that the store has lost acknowledged writes.",
+        rollbackCount(diagnostics),
       ),
       ...processMetrics(),
     ]);

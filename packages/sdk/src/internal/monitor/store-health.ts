@@ -44,6 +44,14 @@ export function rollbacksOf(diagnostics: Diagnostics): readonly string[] {
   });
 }
 
+/** How often the store, or a part of a mix, has lost writes since it was opened. */
+export function rollbackCount(diagnostics: Diagnostics): number {
+  return withParts(diagnostics).reduce(
+    (sum, { feed }) => sum + ((feed as { rollbacks?: number } | undefined)?.rollbacks ?? 0),
+    0,
+  );
+}
+
 /** Reads from the store. Resolves to the reason if that fails, and never rejects. */
 export async function probe(store: StoreBackend): Promise<string | undefined> {
   const options = { signal: AbortSignal.timeout(probeTimeoutMs) };
