@@ -2,34 +2,19 @@
 
 import { once } from "node:events";
 import { connect } from "node:http2";
-import {
-  kubeApiserver,
-  postgres,
-  serverForTests,
-  startControlPlaneOn,
-  startPostgres,
-} from "@engenho/testbed";
+import { kubeApiserver, serverForTests, startControlPlaneOn } from "@engenho/testbed";
 import type { BenchCase, Contestant } from "../../src/bench-case.ts";
-import { configMap, face, inParallel, reference, type ServerKind, startFace } from "./servers.ts";
+import {
+  configMap,
+  face,
+  faceOnPostgres,
+  inParallel,
+  postgresServer,
+  reference,
+  type ServerKind,
+} from "./servers.ts";
 
 const server = await serverForTests(kubeApiserver);
-const postgresServer = await serverForTests(postgres);
-
-const faceOnPostgres: ServerKind = {
-  name: `etcd face, PostgreSQL ${postgresServer?.version}`,
-  async start() {
-    if (postgresServer === undefined) throw new Error("PostgreSQL is missing");
-    const database = await startPostgres(postgresServer);
-    const started = await startFace(`${database.address}?store=plane`);
-    return {
-      ...started,
-      async [Symbol.asyncDispose]() {
-        await started[Symbol.asyncDispose]();
-        await database.close();
-      },
-    };
-  },
-};
 
 function creating(kind: ServerKind, clients: number): Contestant {
   return {

@@ -3,16 +3,25 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { etcd, freePorts, openWorkspace, serverForTests } from "@engenho/testbed";
+import {
+  etcd,
+  freePorts,
+  openWorkspace,
+  postgres,
+  serverForTests,
+  startPostgres,
+} from "@engenho/testbed";
 import { command } from "../face/built-command.ts";
 import { makeDirectory } from "../fs/directories.ts";
 
 export const realEtcd = await serverForTests(etcd);
+export const postgresServer = await serverForTests(postgres);
 
 export interface Server extends AsyncDisposable {
   readonly url: string;
   cpuSeconds(): number;
   residentBytes(): number;
+  peakResidentBytes(): number;
   /** Waits for deferred work, such as writing a journal's files. */
   idle(): Promise<void>;
   kill(): Promise<void>;
@@ -28,9 +37,34 @@ export const face: ServerKind = {
   start: () => startFace(`dir:${join(makeDirectory(), "store")}?journal=true`),
 };
 
-export async function startFace(address: string, ...flags: readonly string[]): Promise<Server> {
+export const faceOnPostgres: ServerKind = {
+  name: `etcd face, PostgreSQL ${postgresServer?.version}`,
+  async start() {
+    if (postgresServer === undefined) throw new Error("PostgreSQL is missing");
+    const database = await startPostgres(postgresServer);
+    const started = await startFace(`${database.address}?store=plane`);
+    return {
+      ...started,
+      async [Symbol.asyncDispose]() {
+        await started[Symbol.asyncDispose]();
+        await database.close();
+      },
+    };
+  },
+};
+
+export function startFace(address: string, ...flags: readonly string[]): Promise<Server> {
+  return startFaceOf(command, address, flags);
+}
+
+/** @param bin The entry point of `engenho`. */
+export async function startFaceOf(
+  bin: string,
+  address: string,
+  flags: readonly string[] = [],
+): Promise<Server> {
   const [port = 0] = await freePorts(1);
-  const args = [command, "serve", address, "--protocol", "etcd", "--port", `${port}`, ...flags];
+  const args = [bin, "serve", address, "--protocol", "etcd", "--port", `${port}`, ...flags];
   return startServer(process.execPath, args, `http://127.0.0.1:${port}`);
 }
 
@@ -71,11 +105,15 @@ export async function startServer(
     );
     return nanoseconds.reduce((sum, one) => sum + one, 0) / 1e9;
   };
+  const memory = (field: string): number => {
+    const status = readFileSync(`${directory}/status`, "utf8");
+    return Number(new RegExp(`${field}:\\s*(\\d+)`).exec(status)?.[1]) * 1024;
+  };
   return {
     url,
     cpuSeconds,
-    residentBytes: () =>
-      Number(/VmRSS:\s*(\d+)/.exec(readFileSync(`${directory}/status`, "utf8"))?.[1]) * 1024,
+    residentBytes: () => memory("VmRSS"),
+    peakResidentBytes: () => memory("VmHWM"),
     async idle() {
       // Longer than the pause after which the journal writes its files. Heartbeats count as idle.
       for (let before = -1; cpuSeconds() - before > 0.03; await sleep(1_200)) before = cpuSeconds();

@@ -3,57 +3,9 @@
  * watcher.
  */
 
-import {
-  compareTargets,
-  txnMethod,
-  watchMethod,
-} from "../../../packages/etcd-face/src/protocol/messages.ts";
-import { Client, framed } from "../../../packages/etcd-face/test/client.ts";
 import type { BenchCase, Contestant } from "../../src/bench-case.ts";
-import { configMap, face, inParallel, reference, type Server, type ServerKind } from "./servers.ts";
-
-const folder = "/registry/configmaps/";
-
-/** Writes as kube-apiserver does: each put is conditional on the revision that it last saw. */
-class Load implements Disposable {
-  readonly #client: Client;
-  readonly #revisions = new Map<string, number>();
-  #runs = 0;
-
-  constructor({ url }: Server) {
-    this.#client = new Client(url);
-    const create = { key: folder, rangeEnd: "/registry/configmaps0", prevKv: true };
-    this.#client.open(watchMethod.path).resume().write(framed(watchMethod, { create }));
-  }
-
-  /** Creates new keys, and updates each once. */
-  createAndUpdate(clients: number, operations: number): Promise<void> {
-    const run = this.#runs++;
-    return inParallel(clients, operations, (client, index) =>
-      this.#put(`map-${run}-${client}-${index >> 1}`),
-    );
-  }
-
-  /** Updates the same 1,000 keys. */
-  update(operations: number): Promise<void> {
-    return inParallel(50, operations, (client, index) => this.#put(`map-${client}-${index % 20}`));
-  }
-
-  [Symbol.dispose](): void {
-    this.#client[Symbol.dispose]();
-  }
-
-  async #put(name: string): Promise<void> {
-    const key = `${folder}default/${name}`;
-    const { succeeded, header } = await this.#client.call(txnMethod, {
-      compare: [{ key, target: compareTargets.mod, modRevision: this.#revisions.get(key) ?? 0 }],
-      success: [{ put: { key, value: Buffer.from(configMap(name)) } }],
-      failure: [{ range: { key } }],
-    });
-    if (!succeeded) throw new Error(`the transaction on ${key} has failed`);
-    this.#revisions.set(key, header?.revision ?? 0);
-  }
-}
+import { Load } from "./load.ts";
+import { configMap, face, reference, type ServerKind } from "./servers.ts";
 
 function cpuOf(kind: ServerKind, clients: number): Contestant {
   return {
@@ -160,9 +112,9 @@ export const transactionCases: readonly BenchCase[] = [
     measures: "memory",
     operations: { full: 500_000, small: 150_000, tiny: 10 },
     rounds: { full: 1, small: 1, tiny: 1 },
-    subject: memoryOf(face.name, face, (load, operations) => load.update(operations)),
+    subject: memoryOf(face.name, face, (load, operations) => load.updateAndCompact(operations)),
     floor: memoryOf("the same after a fifth of the updates", face, (load, operations) =>
-      load.update(operations / 5),
+      load.updateAndCompact(operations / 5),
     ),
     bar: { atMost: 1.1 },
   },
