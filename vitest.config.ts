@@ -44,7 +44,7 @@ const unsynced = { ...env, ETCD_UNSAFE_NO_FSYNC: "true" };
  * Lets Node load the packages' sources directly. In vite's module runner, every use of an import
  * calls a getter.
  */
-const native = { deps: { external: [/\/packages\/[^/]+\/src\/(?!vitest\/)/] } };
+const native = { deps: { external: [/\/packages\/[^/]+\/(?:src|mutants)\/(?!vitest\/)/] } };
 
 /** For projects with `vi.mock`, which reaches only what vite loads. */
 const mockable = { server: {} };

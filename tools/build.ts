@@ -16,4 +16,4 @@ for (const directory of directories) {
   rmSync(join(directory, "dist"), { recursive: true, force: true });
   await bundlePackage(directory);
 }
-await runOrThrow("tsc", ["--build", ...directories], repository);
+await runOrThrow("tsc", ["--build", ...directories, "packages/conformance/mutants"], repository);

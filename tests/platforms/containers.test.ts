@@ -36,7 +36,7 @@ test("as PID 1, engenho ends on SIGTERM while it waits for input", async () => {
 });
 
 test("as PID 1, the suite ends when a subject blocks the event loop", async () => {
-  const watchdog = join(packages, "conformance/src/runner/timing/watchdog.ts");
+  const watchdog = join(packages, "conformance/src/stores/timing/watchdog.ts");
   const source = `import { startWatchdog } from ${JSON.stringify(watchdog)};
     startWatchdog(50);
     for (;;);`;

@@ -59,11 +59,3 @@ test("a stack names the function, and with source maps its file and line", async
   expect(await bundleAndRun(files)).toContain("at openStore (");
   expect(await bundleAndRun(files, ["--enable-source-maps"])).toMatch(/at openStore .*open\.ts:2:/);
 });
-
-test("a marked module keeps its file name in a stack", async () => {
-  const output = await bundleAndRun({
-    "src/index.ts": `import { fail } from "./assertions.ts"; fail();`,
-    "src/assertions.ts": "\n// bundle: own file\nexport function fail() { throw new Error(); }",
-  });
-  expect(output).toMatch(/at fail .*\/assertions\./);
-});

@@ -22,7 +22,8 @@ export async function bundlePackage(path) {
     // With "node", the bundler's helpers would import Node, which the SDK's main entry must not.
     platform: "neutral",
     external: (specifier) =>
-      !specifier.startsWith(".") && !isAbsolute(specifier) && !isHelper(specifier),
+      !/^[.#]/.test(specifier) && !isAbsolute(specifier) && !isHelper(specifier),
+    resolve: { conditionNames: ["@engenho/source"] },
     // Node 22 has no `await using`.
     transform: { target: "es2024" },
     preserveEntrySignatures: "strict",
@@ -61,7 +62,9 @@ function entries(directory) {
   const loadedFromOutside = new Set([...declaredEntries(directory), ...targets]);
   const innerReaders = readers.filter((module) => !loadedFromOutside.has(module));
   const entryName = (/** @type {string} */ module) =>
-    relative(source, module).replaceAll(sep, "/").replace(/\.ts$/, "");
+    relative(directory, module)
+      .replaceAll(sep, "/")
+      .replaceAll(/^src\/|\.ts$/g, "");
 
   return {
     name: "entries",
@@ -95,6 +98,12 @@ function entries(directory) {
         delete bundle[fileName];
         delete bundle[`${fileName}.map`];
       }
+      // Only `src` is published, so the map of an export from elsewhere would name missing files.
+      for (const file of files) {
+        if (!file.isEntry || modules.includes(file.facadeModuleId ?? "")) continue;
+        file.code = file.code.replace(/\/\/# sourceMappingURL=.*\s*$/, "");
+        delete bundle[`${file.fileName}.map`];
+      }
       for (const reader of readers) {
         const file = files.find(({ moduleIds }) => moduleIds.includes(reader));
         if (file && posix.dirname(file.fileName) === posix.dirname(entryName(reader))) continue;
@@ -117,7 +126,9 @@ function entries(directory) {
  */
 function declaredEntries(directory) {
   const { exports, bin = {} } = JSON.parse(readFileSync(join(directory, "package.json"), "utf8"));
-  const exported = Object.values(exports).flatMap((target) => target.default ?? []);
+  const exported = Object.values(exports).flatMap(
+    (target) => target["@engenho/source"] ?? target.default ?? [],
+  );
   return [...exported, ...Object.values(bin)].map((built) =>
     join(directory, built.replace(/^\.\/dist\/(.*)\.js$/, "src/$1.ts")),
   );

@@ -7,9 +7,6 @@ import { existsSync, readFileSync } from "node:fs";
 import { dirname, resolve, sep } from "node:path";
 import { parseSync, Visitor } from "rolldown/utils";
 
-/** Marks a module that is recognized by its name in stack traces. It is placed like a reader. */
-const ownFileMark = "\n// bundle: own file";
-
 /**
  * @typedef {object} LocatedModules
  * @property {readonly string[]} readers Modules that read their location from `import.meta`.
@@ -52,10 +49,9 @@ export function locatedModules(source, modules) {
  */
 function relativePathsOfReader(module) {
   const text = readFileSync(module, "utf8");
-  const isMarked = text.includes(ownFileMark);
-  if (!isMarked && !text.includes("import.meta")) return undefined;
+  if (!text.includes("import.meta")) return undefined;
   const { program, module: record } = parseSync(module, text);
-  if (!isMarked && record.importMetas.length === 0) return undefined;
+  if (record.importMetas.length === 0) return undefined;
 
   /** @type {string[]} */
   const strings = [];

@@ -46,8 +46,8 @@ const rules: Readonly<Record<string, readonly (readonly [RegExp, Task])[]>> = {
       "Describing a subject",
     ],
     [/\/(run-\w+|select-requirements|check-settings|cannot-run-error)\.ts$/, "Running the suite"],
-    [/\/src\/report\//, "Reports"],
-    [/\/src\/checkers\//, "Checking histories"],
+    [/\/src\/(report|verdict)\//, "Reports"],
+    [/\/src\/checks\//, "Checking histories"],
   ],
   "@engenho/faces": [
     [/\/src\/mix\//, "Mixing stores"],

@@ -49,7 +49,8 @@ async function compile(names) {
   const { version } = process;
   const canBundle = isAtLeast(version, version.startsWith("v20.") ? "20.19" : "22.12");
   const options = ["--build", "--noCheck", "--emitDeclarationOnly", String(canBundle)];
-  execFileSync(process.execPath, [tsc, ...options, ...projects], { stdio: "inherit" });
+  const mutants = "packages/conformance/mutants";
+  execFileSync(process.execPath, [tsc, ...options, ...projects, mutants], { stdio: "inherit" });
   if (!canBundle) return;
   const { bundlePackage } = await import("../bundle/bundle-package.mjs");
   for (const project of projects) await bundlePackage(project);

@@ -14,11 +14,7 @@ import { availableParallelism } from "node:os";
 import { parseArgs } from "node:util";
 import { align } from "../../packages/conformance/src/cli/align.ts";
 import { requirements } from "../../packages/conformance/src/index.ts";
-import {
-  type Mutant,
-  mutants,
-  soundSubjects,
-} from "../../packages/conformance/src/mutants/index.ts";
+import { type Mutant, mutants, soundSubjects } from "../../packages/conformance/mutants/index.ts";
 import { runJobs } from "./run-jobs.ts";
 import type { Job, Verdict } from "./verdict.ts";
 

@@ -1,6 +1,6 @@
 /** The messages between `npm run mutants` and its worker processes. */
 
-import type { MutantFailure } from "../../packages/conformance/src/mutants/index.ts";
+import type { MutantFailure } from "../../packages/conformance/mutants/index.ts";
 
 /** One backend for a worker to test. */
 export interface Job {

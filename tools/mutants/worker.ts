@@ -1,13 +1,9 @@
 /** A worker process of `npm run mutants`. It tests one mutant or correct subject at a time. */
 
 import { requirements, runSuite } from "../../packages/conformance/src/index.ts";
-import {
-  judgeMutant,
-  mutants,
-  soundSubjects,
-} from "../../packages/conformance/src/mutants/index.ts";
+import { judgeMutant, mutants, soundSubjects } from "../../packages/conformance/mutants/index.ts";
 import type { Job, Verdict } from "./verdict.ts";
-import { startWatchdog } from "../../packages/conformance/src/runner/timing/watchdog.ts";
+import { startWatchdog } from "../../packages/conformance/src/stores/timing/watchdog.ts";
 
 // A limit on a whole job would also stop those that are only waiting for timeouts or for the CPU.
 startWatchdog(12_000);

@@ -6,41 +6,41 @@ export type {
   Instance,
   Killed,
   StepListener,
-} from "./runner/check-context.ts";
-export { CannotRunError } from "./runner/results/cannot-run-error.ts";
-export type { CheckOptions, LifeSettings } from "./runner/check-settings.ts";
+} from "./stores/check-context.ts";
+export { CannotRunError } from "./subject/cannot-run-error.ts";
+export type { CheckOptions, LifeSettings } from "./stores/check-settings.ts";
 export {
   checkLinearizability,
   type LinearizabilityOptions,
   type LinearizabilityVerdict,
-} from "./checkers/linearizability/check-linearizability.ts";
+} from "./checks/linearizability/check-linearizability.ts";
 export type {
   Operation,
   OperationInput,
   OperationResult,
-} from "./checkers/linearizability/operation.ts";
+} from "./checks/linearizability/operation.ts";
 export {
   HistoryRecorder,
   type RecordedWrite,
   type RecordingOptions,
-} from "./checkers/history-recorder.ts";
-export { checkWatches, type WatchVerdict } from "./checkers/watches/check-watches.ts";
+} from "./checks/history-recorder.ts";
+export { checkWatches, type WatchVerdict } from "./checks/watches/check-watches.ts";
 export type {
   ObservedEvent,
   ObservedWatch,
   ShownResource,
-} from "./checkers/watches/observed-watch.ts";
-export type { WatchRule, WatchViolation } from "./checkers/watches/watch-violation.ts";
-export type { Script, ScriptApply, ScriptCall, ScriptDelete } from "./runner/kill/script.ts";
-export { currentRequirement } from "./runner/leaks/requirement-scope.ts";
-export type { FailureKind } from "./runner/results/findings.ts";
-export type { RequirementOutcome } from "./runner/results/outcome.ts";
-export type { RunEvent } from "./runner/run-subject.ts";
-export { runSuite, type RunOptions } from "./runner/run-suite.ts";
-export { type ExtraHooks, pluginSubject } from "./runner/subject/plugin-subject.ts";
-export { storeName } from "./runner/subject/store-name.ts";
-export { samplesFrom } from "./runner/subject/samples-from.ts";
-export type { Selection } from "./runner/select-requirements.ts";
+} from "./checks/watches/observed-watch.ts";
+export type { WatchRule, WatchViolation } from "./checks/watches/watch-violation.ts";
+export type { Script, ScriptApply, ScriptCall, ScriptDelete } from "./stores/kill/script.ts";
+export { currentRequirement } from "./stores/leaks/requirement-scope.ts";
+export type { FailureKind } from "./run/findings.ts";
+export type { RequirementOutcome } from "./run/outcome.ts";
+export type { RunEvent } from "./run/run-subject.ts";
+export { runSuite, type RunOptions } from "./run/run-suite.ts";
+export { type ExtraHooks, pluginSubject } from "./subject/plugin-subject.ts";
+export { storeName } from "./subject/store-name.ts";
+export { samplesFrom } from "./subject/samples-from.ts";
+export type { Selection } from "./run/select-requirements.ts";
 export {
   type Damage,
   defineSubject,
@@ -50,10 +50,10 @@ export {
   type StoreContext,
   type Subject,
   type SubjectManifest,
-} from "./runner/subject/subject.ts";
-export { type BackendWrapper, wrapSubject } from "./runner/subject/wrap-subject.ts";
-export { type Relay, type RelayOptions, startRelay } from "./fixtures/relay/relay.ts";
-export { createSimulatedDisk, type SimulatedDisk } from "./fixtures/simulated-disk.ts";
+} from "./subject/subject.ts";
+export { type BackendWrapper, wrapSubject } from "./subject/wrap-subject.ts";
+export { type Relay, type RelayOptions, startRelay } from "./stores/relay/relay.ts";
+export { createSimulatedDisk, type SimulatedDisk } from "./checks/fixtures/simulated-disk.ts";
 export { renderReport, type ReportFormat } from "./report/formats.ts";
 export {
   isConformant,
@@ -67,8 +67,8 @@ export {
   type SelectedRequirement,
   type SubjectReport,
   type TracedCall,
-} from "./report/report.ts";
-export { isUndecided } from "./report/verdict.ts";
+} from "./verdict/report.ts";
+export { isUndecided } from "./report/wording.ts";
 export { writeReports } from "./report/write-reports.ts";
 export { requirements } from "./requirements/index.ts";
 export type { Profile, Requirement } from "./requirements/requirement.ts";

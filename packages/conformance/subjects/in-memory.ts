@@ -1,8 +1,8 @@
 /** The subject for the SDK's in-memory backend. */
 
 import { createInMemoryBackend } from "@engenho/sdk";
-import { samplesFrom } from "../src/runner/subject/samples-from.ts";
-import { defineSubject, type Subject } from "../src/runner/subject/subject.ts";
+import { samplesFrom } from "../src/subject/samples-from.ts";
+import { defineSubject, type Subject } from "../src/subject/subject.ts";
 
 const subject: Subject = defineSubject({
   name: "in-memory",

@@ -5,7 +5,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import type { Report } from "../src/report/report.ts";
+import type { Report } from "../src/verdict/report.ts";
 import { type CommandRun, runCommand } from "./support/run-command.ts";
 
 const password = "s3cr3t-w0rd";

@@ -1,6 +1,6 @@
 import { encodeEnvelope } from "@engenho/sdk";
 import { expect, test } from "vitest";
-import { assertBytes } from "../src/checkers/assertions.ts";
+import { assertBytes } from "../src/checks/assertions.ts";
 
 const bytes = (length: number, last = 0): Uint8Array => new Uint8Array(length).fill(last, -1);
 

@@ -2,7 +2,7 @@
 
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { assertProperty } from "../src/checkers/assert-property.ts";
+import { assertProperty } from "../src/checks/assert-property.ts";
 
 const settings = { seed: 1, numRuns: 20 };
 

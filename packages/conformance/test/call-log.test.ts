@@ -1,6 +1,6 @@
 import { createInMemoryBackend } from "@engenho/sdk";
 import { describe, expect, test } from "vitest";
-import { CallLog } from "../src/runner/timing/call-log.ts";
+import { CallLog } from "../src/stores/timing/call-log.ts";
 import { fakeBackend, fakeSubject, runAll, requirement } from "./support/fake-backend.ts";
 
 const never = (): Promise<never> => new Promise(() => {});

@@ -14,9 +14,9 @@ import {
   watchAll,
   writeExternally,
   writeRandomly,
-} from "../src/scenarios/index.ts";
-import { Random } from "../src/scenarios/random.ts";
-import { variation } from "../src/scenarios/scripts.ts";
+} from "../src/checks/scenarios/index.ts";
+import { Random } from "../src/checks/scenarios/random.ts";
+import { variation } from "../src/checks/scenarios/scripts.ts";
 import { runAll, requirement } from "./support/fake-backend.ts";
 import { shareOf } from "./support/share.ts";
 

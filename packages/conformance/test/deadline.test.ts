@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { waitUntil, settleUnlessIdle } from "../src/runner/timing/deadline.ts";
+import { waitUntil, settleUnlessIdle } from "../src/stores/timing/deadline.ts";
 
 test("a condition is polled many times even after the timeout, in case the event loop was blocked", async () => {
   let looks = 0;

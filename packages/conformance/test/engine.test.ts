@@ -4,10 +4,10 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import * as fc from "fast-check";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
-import { deriveSeed } from "../src/runner/derive-seed.ts";
-import { runSuite } from "../src/runner/run-suite.ts";
-import type { RunEvent } from "../src/runner/run-subject.ts";
-import type { StoreContext } from "../src/runner/subject/subject.ts";
+import { deriveSeed } from "../src/run/derive-seed.ts";
+import { runSuite } from "../src/run/run-suite.ts";
+import type { RunEvent } from "../src/run/run-subject.ts";
+import type { StoreContext } from "../src/subject/subject.ts";
 import { fakeBackend, fakeSubject, runAll, runOne, requirement } from "./support/fake-backend.ts";
 
 describe("isolation", () => {

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { BackendError } from "@engenho/sdk";
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { errorLine } from "../src/runner/results/error-line.ts";
+import { errorLine } from "../src/subject/error-line.ts";
 
 const noPrototype = Object.assign(Object.create(null), { a: 1 }) as { a: number };
 

@@ -8,9 +8,9 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { runInThisContext } from "node:vm";
 import { BackendError } from "@engenho/sdk";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { assert } from "../src/checkers/assertions.ts";
+import { assert } from "../src/checks/assertions.ts";
 import { requirements as wholeSuite, runSuite, type Subject } from "../src/index.ts";
-import { remoteSubject } from "../src/mutants/subjects/remote/subject.ts";
+import { remoteSubject } from "../mutants/subjects/remote/subject.ts";
 import { renderMarkdown } from "../src/report/markdown.ts";
 import { fakeBackend, fakeSubject, requirement, runAll, runOne } from "./support/fake-backend.ts";
 

@@ -3,19 +3,19 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { BackendError, createInMemoryBackend, wrapBackend } from "@engenho/sdk";
 import { describe, expect, test } from "vitest";
-import { violate } from "../src/checkers/assertions.ts";
+import { violate } from "../src/checks/assertions.ts";
 import { requirements, runSuite, type Subject } from "../src/index.ts";
 import { renderBadgeEndpoint } from "../src/report/badge.ts";
 import { groupFailures } from "../src/report/failure-groups.ts";
 import { fakeSubject, requirement, runAll, runOne } from "./support/fake-backend.ts";
 import { oneLineBugs } from "./support/one-line-bugs.ts";
 import { runCommand } from "./support/run-command.ts";
-import { mutants } from "../src/mutants/index.ts";
-import { remote } from "../src/mutants/subjects/remote/subject.ts";
-import { distorting } from "../src/mutants/subjects/watch-bug.ts";
-import { inMemory } from "../src/mutants/subjects/bug.ts";
-import { step } from "../src/scenarios/step.ts";
-import { scenario, watchAll } from "../src/scenarios/index.ts";
+import { mutants } from "../mutants/index.ts";
+import { remote } from "../mutants/subjects/remote/subject.ts";
+import { distorting } from "../mutants/subjects/watch-bug.ts";
+import { inMemory } from "../mutants/subjects/bug.ts";
+import { step } from "../src/checks/scenarios/step.ts";
+import { scenario, watchAll } from "../src/checks/scenarios/index.ts";
 
 test.each(Object.entries(oneLineBugs))(
   "a bug against %s is reported as that",

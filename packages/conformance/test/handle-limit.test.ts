@@ -3,8 +3,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, test } from "vitest";
 import { requirements } from "../src/index.ts";
-import { remoteSubject } from "../src/mutants/subjects/remote/subject.ts";
-import { grantedHandles } from "../src/runner/admission.ts";
+import { remoteSubject } from "../mutants/subjects/remote/subject.ts";
+import { grantedHandles } from "../src/run/admission.ts";
 import { countHandles } from "./support/count-handles.ts";
 import { fakeSubject, requirement, runAll } from "./support/fake-backend.ts";
 

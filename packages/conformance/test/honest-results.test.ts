@@ -5,13 +5,13 @@ import { BackendError } from "@engenho/sdk";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { groupFailures } from "../src/report/failure-groups.ts";
 import { renderReport } from "../src/report/formats.ts";
-import type { Report } from "../src/report/report.ts";
-import { verdictOf } from "../src/report/verdict.ts";
-import type { CheckContext } from "../src/runner/check-context.ts";
-import { runSuite } from "../src/runner/run-suite.ts";
-import { afterTimeJump } from "../src/runner/timing/time-jump.ts";
+import type { Report } from "../src/verdict/report.ts";
+import { verdictOf } from "../src/report/wording.ts";
+import type { CheckContext } from "../src/stores/check-context.ts";
+import { runSuite } from "../src/run/run-suite.ts";
+import { afterTimeJump } from "../src/stores/timing/time-jump.ts";
 import { fakeBackend, fakeSubject, runAll, runOne, requirement } from "./support/fake-backend.ts";
-import { fail } from "../src/checkers/assertions.ts";
+import { fail } from "../src/checks/assertions.ts";
 
 const pass = (): void => {};
 

@@ -19,7 +19,7 @@ import {
 } from "@engenho/sdk";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { loadBytes } from "../../../tools/rust-vectors/stored-bytes.ts";
-import type { Subject } from "../src/runner/subject/subject.ts";
+import type { Subject } from "../src/subject/subject.ts";
 import { refusal } from "../src/interop/can-hold.ts";
 import { type InteropCell, isInteroperable } from "../src/interop/interop-report.ts";
 import { runInterop } from "../src/interop/run-interop.ts";

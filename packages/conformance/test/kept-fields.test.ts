@@ -2,9 +2,9 @@
 
 import { defaultCapabilities } from "@engenho/sdk";
 import { expect, test } from "vitest";
-import { Fixtures } from "../src/fixtures/fixtures.ts";
-import { suiteFormats } from "../src/fixtures/suite-manifest.ts";
-import { assertManifestKept } from "../src/checkers/kept-fields.ts";
+import { Fixtures } from "../src/checks/fixtures/fixtures.ts";
+import { suiteFormats } from "../src/checks/fixtures/suite-manifest.ts";
+import { assertManifestKept } from "../src/checks/kept-fields.ts";
 import { fakeBackend } from "./support/fake-backend.ts";
 
 const capabilities = {

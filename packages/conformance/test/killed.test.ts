@@ -14,8 +14,8 @@ import { serialize } from "node:v8";
 import { BackendError, wrapBackend } from "@engenho/sdk";
 import { describe, expect, test, vi } from "vitest";
 import { requirements } from "../src/requirements/index.ts";
-import type { Subject } from "../src/runner/subject/subject.ts";
-import { wrapSubject } from "../src/runner/subject/wrap-subject.ts";
+import type { Subject } from "../src/subject/subject.ts";
+import { wrapSubject } from "../src/subject/wrap-subject.ts";
 import hangs from "./fixtures/killed/hangs.ts";
 import locksByFile from "./fixtures/killed/locks-by-file.ts";
 import correct from "./fixtures/killed/correct.ts";
@@ -90,7 +90,7 @@ test("a process that hangs is killed when the requirement times out", async () =
 test("a process whose parent is gone exits", async () => {
   const place = await mkdtemp(join(tmpdir(), "hangs-"));
   try {
-    const child = fileURLToPath(new URL("../src/runner/kill/child.ts", import.meta.url));
+    const child = fileURLToPath(new URL("../src/stores/kill/child.ts", import.meta.url));
     const running = spawn(process.execPath, [...process.execArgv, child, place, "1"], {
       stdio: ["pipe", "ignore", "ignore", "pipe", "pipe"],
       env: { ...process.env, HANGS_NOTE: join(place, "pid") },

@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { Worker } from "node:worker_threads";
 import * as fc from "fast-check";
 import { afterEach, describe, expect, test } from "vitest";
-import type { StoreContext } from "../src/runner/subject/subject.ts";
+import type { StoreContext } from "../src/subject/subject.ts";
 import { fakeBackend, fakeSubject, runAll, runOne, requirement } from "./support/fake-backend.ts";
 
 /** Creates a handle in a store's directory, and returns a function that closes it. */

@@ -9,16 +9,16 @@ import {
   type WatchEvent,
 } from "@engenho/sdk";
 import { describe, expect, test } from "vitest";
-import type { CheckContext } from "../src/runner/check-context.ts";
-import type { Subject } from "../src/runner/subject/subject.ts";
-import { runSuite } from "../src/runner/run-suite.ts";
-import { nextTurn } from "../src/runner/timing/next-turn.ts";
-import { withResultTimeout } from "../src/runner/timing/result-timeout.ts";
-import { eventually } from "../src/checkers/eventually.ts";
-import { assertEqual } from "../src/checkers/assertions.ts";
-import { recordWatch } from "../src/checkers/watch-recorder.ts";
-import { isConformant } from "../src/report/report.ts";
-import { isUndecided } from "../src/report/verdict.ts";
+import type { CheckContext } from "../src/stores/check-context.ts";
+import type { Subject } from "../src/subject/subject.ts";
+import { runSuite } from "../src/run/run-suite.ts";
+import { nextTurn } from "../src/stores/timing/next-turn.ts";
+import { withResultTimeout } from "../src/stores/timing/result-timeout.ts";
+import { eventually } from "../src/checks/eventually.ts";
+import { assertEqual } from "../src/checks/assertions.ts";
+import { recordWatch } from "../src/checks/watch-recorder.ts";
+import { isConformant } from "../src/verdict/report.ts";
+import { isUndecided } from "../src/report/wording.ts";
 import { fakeBackend, fakeSubject, runAll, runOne, requirement } from "./support/fake-backend.ts";
 
 const never = (): Promise<never> => new Promise(() => {});

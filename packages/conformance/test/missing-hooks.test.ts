@@ -2,9 +2,9 @@ import { defaultCapabilities } from "@engenho/sdk";
 import { expect, test } from "vitest";
 import { requirements } from "../src/requirements/index.ts";
 import type { Requirement } from "../src/requirements/requirement.ts";
-import { missingHooks } from "../src/runner/subject/missing-hooks.ts";
-import type { Subject } from "../src/runner/subject/subject.ts";
-import { wrapSubject } from "../src/runner/subject/wrap-subject.ts";
+import { missingHooks } from "../src/run/prepare/missing-hooks.ts";
+import type { Subject } from "../src/subject/subject.ts";
+import { wrapSubject } from "../src/subject/wrap-subject.ts";
 import { fakeBackend, fakeSubject, runAll, requirement } from "./support/fake-backend.ts";
 
 const never = (): Promise<never> => Promise.reject(new Error("not called in this test"));

@@ -3,10 +3,10 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, test } from "vitest";
 import { requirements, runSuite, type Subject } from "../src/index.ts";
-import { remote, remoteSubject } from "../src/mutants/subjects/remote/subject.ts";
-import type { RequirementReport } from "../src/report/report.ts";
+import { remote, remoteSubject } from "../mutants/subjects/remote/subject.ts";
+import type { RequirementReport } from "../src/verdict/report.ts";
 import { traceLines } from "../src/report/trace-lines.ts";
-import { corruptAndRepair, repeat, stressScenarios } from "../src/scenarios/index.ts";
+import { corruptAndRepair, repeat, stressScenarios } from "../src/checks/scenarios/index.ts";
 import { requirement, runAll } from "./support/fake-backend.ts";
 
 async function resultsOf(

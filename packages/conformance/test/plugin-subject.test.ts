@@ -1,7 +1,7 @@
 import { type BackendPlugin, plugin as memory } from "@engenho/sdk";
 import { expect, test } from "vitest";
 import { CannotRunError, pluginSubject, type StoreContext, storeName } from "../src/index.ts";
-import { relatedEndings } from "../src/runner/subject/store-name.ts";
+import { relatedEndings } from "../src/subject/store-name.ts";
 
 const context: StoreContext = { directory: "/tmp/conformance-a1B2c3", seed: 1, step: () => {} };
 const server = { host: "db.test", port: 5432 };

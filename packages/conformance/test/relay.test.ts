@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 import { buffer } from "node:stream/consumers";
 import { expect, onTestFinished, test } from "vitest";
-import { type AimingRelay, type Relay, startRelay } from "../src/fixtures/relay/relay.ts";
+import { type AimingRelay, type Relay, startRelay } from "../src/stores/relay/relay.ts";
 
 interface Echo {
   readonly relay: AimingRelay;

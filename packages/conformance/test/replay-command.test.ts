@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { runSuite } from "../src/runner/run-suite.ts";
+import { runSuite } from "../src/run/run-suite.ts";
 import { replayCommand } from "../src/report/replay-command.ts";
 import { asCommanded } from "./support/as-commanded.ts";
 import { fakeSubject, requirement } from "./support/fake-backend.ts";

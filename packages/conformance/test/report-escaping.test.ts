@@ -7,7 +7,7 @@ import { gfm, gfmHtml } from "micromark-extension-gfm";
 import { expect, test } from "vitest";
 import { renderJUnit } from "../src/report/junit.ts";
 import { renderMarkdown } from "../src/report/markdown.ts";
-import type { Report, SubjectReport } from "../src/report/report.ts";
+import type { Report, SubjectReport } from "../src/verdict/report.ts";
 import { visible } from "../src/report/visible.ts";
 import { hostileText } from "./support/hostile-text.ts";
 import { sampleReport } from "./support/sample-report.ts";

@@ -10,7 +10,7 @@ import type { Browser, BrowserContext, BrowserContextOptions, Page } from "playw
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { renderHtml } from "../src/report/html/page.ts";
 import { visible } from "../src/report/visible.ts";
-import type { Report } from "../src/report/report.ts";
+import type { Report } from "../src/verdict/report.ts";
 import { noBrowser, openBrowser } from "./support/chromium.ts";
 import { hostileText, hostileTexts } from "./support/hostile-text.ts";
 import { sampleReport } from "./support/sample-report.ts";

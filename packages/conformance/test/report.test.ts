@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { defaultCapabilities } from "@engenho/sdk";
 import { expect, test } from "vitest";
 import manifest from "../package.json" with { type: "json" };
-import { runSuite } from "../src/runner/run-suite.ts";
+import { runSuite } from "../src/run/run-suite.ts";
 import { writeReports } from "../src/report/write-reports.ts";
 import { fakeSubject, requirement } from "./support/fake-backend.ts";
 

@@ -5,11 +5,11 @@ import { createProgress } from "../src/cli/progress.ts";
 import { summaryLines } from "../src/cli/summary.ts";
 import { createTerminal } from "../src/cli/terminal.ts";
 import { renderReport, requirements, runSuite } from "../src/index.ts";
-import { resolveSettings } from "../src/runner/check-settings.ts";
-import { inProcessExecutor } from "../src/runner/executor.ts";
-import { measureSlowness } from "../src/runner/timing/machine.ts";
-import { runSuiteOn } from "../src/runner/run-suite.ts";
-import { remote, remoteSubject } from "../src/mutants/subjects/remote/subject.ts";
+import { resolveSettings } from "../src/stores/check-settings.ts";
+import { inProcessExecutor } from "../src/run/executor.ts";
+import { measureSlowness } from "../src/stores/timing/machine.ts";
+import { runSuiteOn } from "../src/run/run-suite.ts";
+import { remote, remoteSubject } from "../mutants/subjects/remote/subject.ts";
 import { fakeSubject, requirement } from "./support/fake-backend.ts";
 
 const { paint } = createTerminal(process.stdout, { NO_COLOR: "1" });

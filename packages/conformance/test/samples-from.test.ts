@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect, test } from "vitest";
-import { samplesFrom } from "../src/runner/subject/samples-from.ts";
+import { samplesFrom } from "../src/subject/samples-from.ts";
 
 test("a directory's manifests become samples, by name, with their formats", async () => {
   const directory = await mkdtemp(join(tmpdir(), "samples-test-"));

@@ -8,13 +8,13 @@ import {
   wrapBackend,
 } from "@engenho/sdk";
 import { expect, test } from "vitest";
-import { rejection } from "../src/checkers/assertions.ts";
-import { applyNamed } from "../src/fixtures/apply-manifests.ts";
+import { rejection } from "../src/checks/assertions.ts";
+import { applyNamed } from "../src/checks/fixtures/apply-manifests.ts";
 import { requirements, type StoreContext, wrapSubject } from "../src/index.ts";
-import { diskStore } from "../src/mutants/subjects/disk-store.ts";
-import { assertRunnerContext } from "../src/runner/check-context.ts";
-import { nextTurn } from "../src/runner/timing/next-turn.ts";
-import { afterTimeJump } from "../src/runner/timing/time-jump.ts";
+import { diskStore } from "../mutants/subjects/disk-store.ts";
+import { assertRunnerContext } from "../src/stores/check-context.ts";
+import { nextTurn } from "../src/stores/timing/next-turn.ts";
+import { afterTimeJump } from "../src/stores/timing/time-jump.ts";
 import {
   applyMany,
   corruptAndRepair,
@@ -26,13 +26,13 @@ import {
   stressScenarios,
   verifyAll,
   writeExternally,
-} from "../src/scenarios/index.ts";
-import { discardStore } from "../src/scenarios/lifecycle.ts";
-import { snapshotOf } from "../src/scenarios/model.ts";
-import { Random } from "../src/scenarios/random.ts";
-import { describeReference } from "../src/scenarios/references.ts";
-import { Scenario } from "../src/scenarios/scenario.ts";
-import { variation } from "../src/scenarios/scripts.ts";
+} from "../src/checks/scenarios/index.ts";
+import { discardStore } from "../src/checks/scenarios/lifecycle.ts";
+import { snapshotOf } from "../src/checks/scenarios/model.ts";
+import { Random } from "../src/checks/scenarios/random.ts";
+import { describeReference } from "../src/checks/scenarios/references.ts";
+import { Scenario } from "../src/checks/scenarios/scenario.ts";
+import { variation } from "../src/checks/scenarios/scripts.ts";
 import inMemory from "../subjects/in-memory.ts";
 import { runAll, requirement } from "./support/fake-backend.ts";
 import { laggingHandles } from "./support/unusual/lagging-handles.ts";

@@ -1,8 +1,8 @@
 /** What read-your-writes allows and forbids. */
 
 import { expect, test } from "vitest";
-import { checkLinearizability } from "../src/checkers/linearizability/check-linearizability.ts";
-import { relaxReads, findStaleRead } from "../src/checkers/sessions.ts";
+import { checkLinearizability } from "../src/checks/linearizability/check-linearizability.ts";
+import { relaxReads, findStaleRead } from "../src/checks/sessions.ts";
 import {
   apply,
   created,

@@ -3,13 +3,12 @@
 import { describe, expect, test } from "vitest";
 import { explainLines } from "../src/cli/explain/explain-lines.ts";
 import { knownBugs } from "../src/cli/explain/known-bugs.ts";
-import { mutants } from "../src/mutants/index.ts";
 import { nearestIds } from "../src/cli/explain/nearest-ids.ts";
 import { listLines } from "../src/cli/list/list-lines.ts";
 import { createPaint } from "../src/cli/paint.ts";
 import { wrap } from "../src/cli/wrap.ts";
-import { kitVersion } from "../src/report/kit-version.ts";
 import { requirements } from "../src/requirements/index.ts";
+import { kitVersion } from "../src/run/kit-version.ts";
 import { requirement } from "./support/fake-backend.ts";
 import { runCommand, runHere } from "./support/run-command.ts";
 
@@ -28,9 +27,7 @@ describe("explain", () => {
       expect(flowing(stdout)).toContain(title);
       expect(flowing(stdout)).toContain(why);
       expect(flowing(stdout)).toContain(fix);
-      expect(flowing(stdout)).toContain(
-        `finds a backend that ${knownBugs(id, mutants).join("; ")}`,
-      );
+      expect(flowing(stdout)).toContain(`finds a backend that ${knownBugs[id]?.join("; ")}`);
       expect(stdout).toMatch(new RegExp(`^  run  .* ./my-backend.ts --filter ${id}$`, "m"));
     }
     expect(flowing(stdout)).toContain("applies where `verbs` has `watch`, ");

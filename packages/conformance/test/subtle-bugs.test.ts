@@ -4,7 +4,7 @@ import inMemory from "../subjects/in-memory.ts";
 import { BackendError, createInMemoryBackend, type StoreBackend, wrapBackend } from "@engenho/sdk";
 import { expect, test } from "vitest";
 import { type CheckOptions, requirements, wrapSubject } from "../src/index.ts";
-import { readConcurrently, repeat, scenario } from "../src/scenarios/index.ts";
+import { readConcurrently, repeat, scenario } from "../src/checks/scenarios/index.ts";
 import { runAll, requirement } from "./support/fake-backend.ts";
 import { laggingHandles } from "./support/unusual/lagging-handles.ts";
 

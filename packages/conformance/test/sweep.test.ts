@@ -2,17 +2,17 @@
 
 import { BackendError } from "@engenho/sdk";
 import { describe, expect, test } from "vitest";
-import { rejection } from "../src/checkers/assertions.ts";
-import { retryUntilRecovered } from "../src/checkers/outages.ts";
-import { applyNamed } from "../src/fixtures/apply-manifests.ts";
+import { rejection } from "../src/checks/assertions.ts";
+import { retryUntilRecovered } from "../src/checks/outages.ts";
+import { applyNamed } from "../src/checks/fixtures/apply-manifests.ts";
 import { type CheckContext, requirements } from "../src/index.ts";
-import { remoteObjects } from "../src/mutants/subjects/remote/layers.ts";
-import { remoteSubject } from "../src/mutants/subjects/remote/subject.ts";
-import { Random } from "../src/scenarios/random.ts";
-import * as calls from "../src/sweep/calls.ts";
-import { type Extent, planTrials } from "../src/sweep/plan.ts";
-import { type OpenWrite, PossibleState } from "../src/sweep/possible-state.ts";
-import type { Trial } from "../src/sweep/trial.ts";
+import { remoteObjects } from "../mutants/subjects/remote/layers.ts";
+import { remoteSubject } from "../mutants/subjects/remote/subject.ts";
+import { Random } from "../src/checks/scenarios/random.ts";
+import * as calls from "../src/checks/sweep/calls.ts";
+import { type Extent, planTrials } from "../src/checks/sweep/plan.ts";
+import { type OpenWrite, PossibleState } from "../src/checks/sweep/possible-state.ts";
+import type { Trial } from "../src/checks/sweep/trial.ts";
 import { requirement, runAll } from "./support/fake-backend.ts";
 
 describe.each(Object.values(calls).filter((each) => typeof each === "object"))(

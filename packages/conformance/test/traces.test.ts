@@ -1,12 +1,12 @@
 /** A failure's trace shows the calls and lifecycle events that led to it. */
 
 import { describe, expect, test } from "vitest";
-import { assertEqual } from "../src/checkers/assertions.ts";
-import { applyNamed } from "../src/fixtures/apply-manifests.ts";
+import { assertEqual } from "../src/checks/assertions.ts";
+import { applyNamed } from "../src/checks/fixtures/apply-manifests.ts";
 import { requirements } from "../src/index.ts";
-import { mutants } from "../src/mutants/index.ts";
-import { durableMemory } from "../src/mutants/subjects/durable-memory.ts";
-import type { RequirementReport } from "../src/report/report.ts";
+import { mutants } from "../mutants/index.ts";
+import { durableMemory } from "../mutants/subjects/durable-memory.ts";
+import type { RequirementReport } from "../src/verdict/report.ts";
 import { traceLines } from "../src/report/trace-lines.ts";
 import { assertState, stateOf } from "../src/requirements/durability/store-state.ts";
 import { requirement, runAll } from "./support/fake-backend.ts";

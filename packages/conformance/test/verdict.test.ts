@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
-import { runSuite } from "../src/runner/run-suite.ts";
-import { kitVersion } from "../src/report/kit-version.ts";
-import { isProvisional } from "../src/report/provisional.ts";
-import { isConformant } from "../src/report/report.ts";
+import { runSuite } from "../src/run/run-suite.ts";
+import { kitVersion } from "../src/run/kit-version.ts";
+import { isProvisional } from "../src/verdict/provisional.ts";
+import { isConformant } from "../src/verdict/report.ts";
 import type { Requirement } from "../src/requirements/requirement.ts";
 import { fakeSubject, runAll, runOne, requirement } from "./support/fake-backend.ts";
 

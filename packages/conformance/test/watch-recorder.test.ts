@@ -1,6 +1,6 @@
 import type { Cursor, Revision, Watch, WatchEvent } from "@engenho/sdk";
 import { afterEach, expect, test, vi } from "vitest";
-import { WatchRecorder } from "../src/checkers/watch-recorder.ts";
+import { WatchRecorder } from "../src/checks/watch-recorder.ts";
 
 const cursor = "c" as Cursor;
 const ref = { kind: "Job", name: "web", namespace: "shop" };

@@ -12,10 +12,10 @@ import {
   wrapBackend,
 } from "@engenho/sdk";
 import { expect, test } from "vitest";
-import { Fixtures } from "../src/fixtures/fixtures.ts";
+import { Fixtures } from "../src/checks/fixtures/fixtures.ts";
 import { requirements } from "../src/index.ts";
 import { malformedManifests } from "../src/requirements/core/malformed-manifests.ts";
-import type { Subject } from "../src/runner/subject/subject.ts";
+import type { Subject } from "../src/subject/subject.ts";
 import { expectFailure } from "./support/expect-failure.ts";
 import { runAll } from "./support/fake-backend.ts";
 

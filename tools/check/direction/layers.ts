@@ -89,7 +89,7 @@ export const layers: readonly Layer[] = [
   },
   {
     name: "conformance/harness",
-    files: /^packages\/conformance\/src\/(?:runner|scenarios|sweep|checkers|fixtures)\//,
+    files: /^packages\/conformance\/src\/(?:subject|stores|checks|verdict|run)\//,
     uses: ["conformance/requirements", "conformance/report"],
     packages: [SDK],
     node: true,

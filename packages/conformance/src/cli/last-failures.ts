@@ -4,7 +4,7 @@ import { createHash } from "node:crypto";
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { homedir } from "node:os";
 import { dirname, join, resolve } from "node:path";
-import type { Report, SubjectReport } from "../report/report.ts";
+import type { Report, SubjectReport } from "../verdict/report.ts";
 import { makeReportDirectory, replaceFile } from "../report/write-reports.ts";
 
 /** The failed or inconclusive requirements of one subject, and the settings that found them. */

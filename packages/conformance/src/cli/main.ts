@@ -1,11 +1,11 @@
 /** The command's entry point: picks a subcommand or a run, and turns errors into one line. */
 
 import { UsageError } from "@engenho/sdk/internal";
-import { kitVersion } from "../report/kit-version.ts";
+import { kitVersion } from "../run/kit-version.ts";
 import { requirements } from "../requirements/index.ts";
-import { CannotRunError } from "../runner/results/cannot-run-error.ts";
-import { errorDetails } from "../runner/results/error-line.ts";
-import { selectRequirements } from "../runner/select-requirements.ts";
+import { CannotRunError } from "../subject/cannot-run-error.ts";
+import { errorDetails } from "../subject/error-line.ts";
+import { selectRequirements } from "../run/select-requirements.ts";
 import { listLines } from "./list/list-lines.ts";
 import { type Arguments, helpText, parseArguments } from "./parse-arguments.ts";
 import { run } from "./run.ts";

@@ -4,11 +4,11 @@ import { availableParallelism } from "node:os";
 import { UsageError } from "@engenho/sdk/internal";
 import { type ReportFormat, reportFormats } from "../report/formats.ts";
 import type { Profile } from "../requirements/requirement.ts";
-import { profiles } from "../runner/select-requirements.ts";
-import type { ProgramSource } from "../runner/subject/subject-source.ts";
+import { profiles } from "../run/select-requirements.ts";
+import type { ProgramSource } from "../subject/subject-source.ts";
 import { integer, milliseconds, profileNamed, readOptions } from "./read-options.ts";
 import { subcommandHelp } from "./subcommands.ts";
-import { defaultMaxHandles, leastMaxHandles } from "../runner/admission.ts";
+import { defaultMaxHandles, leastMaxHandles } from "../run/admission.ts";
 import { requirements } from "../requirements/index.ts";
 
 /** The parsed command line. Undefined means that the option was not given. */

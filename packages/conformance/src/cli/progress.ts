@@ -1,12 +1,12 @@
 /** Shows a run's progress: each failure as it happens, and a status line or periodic log lines. */
 
 import { causeOf } from "../report/failure-groups.ts";
-import type { RequirementReport } from "../report/report.ts";
-import { outcomeOf, outcomeWords } from "../report/verdict.ts";
-import type { Executor } from "../runner/executor.ts";
-import type { RequirementOutcome } from "../runner/results/outcome.ts";
-import type { RunEvent } from "../runner/run-subject.ts";
-import type { Task } from "../runner/schedule.ts";
+import type { RequirementReport } from "../verdict/report.ts";
+import { outcomeOf, outcomeWords } from "../report/wording.ts";
+import type { Executor } from "../run/executor.ts";
+import type { RequirementOutcome } from "../run/outcome.ts";
+import type { RunEvent } from "../run/run-subject.ts";
+import type { Task } from "../run/schedule.ts";
 import type { Terminal } from "./terminal.ts";
 
 export interface Progress {

@@ -1,7 +1,7 @@
 /** Reports a failure to write the report, so that it is not mistaken for a test failure. */
 
-import { CannotRunError } from "../runner/results/cannot-run-error.ts";
-import { errorLine } from "../runner/results/error-line.ts";
+import { CannotRunError } from "../subject/cannot-run-error.ts";
+import { errorLine } from "../subject/error-line.ts";
 
 /** Awaits the operation, and turns its error into a CannotRunError about the report. */
 export async function withReportErrors<T>(operation: Promise<T>): Promise<T> {

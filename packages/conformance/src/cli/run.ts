@@ -1,19 +1,19 @@
 /** Runs the suite for the command: loads the subjects, shows progress and writes the reports. */
 
-import { kitVersion } from "../report/kit-version.ts";
+import { kitVersion } from "../run/kit-version.ts";
 import { type Invocation, replayCommand, wholeCommand } from "../report/replay-command.ts";
-import type { Report } from "../report/report.ts";
-import { verdictOf, verdictWithoutKnownFailures } from "../report/verdict.ts";
+import type { Report } from "../verdict/report.ts";
+import { verdictOf, verdictWithoutKnownFailures } from "../report/wording.ts";
 import { makeReportDirectory, writeReports } from "../report/write-reports.ts";
 import { requirements } from "../requirements/index.ts";
-import { CannotRunError } from "../runner/results/cannot-run-error.ts";
-import { resolveSettings } from "../runner/check-settings.ts";
-import { errorLine } from "../runner/results/error-line.ts";
-import { inProcessExecutor } from "../runner/executor.ts";
-import { defaultConcurrency, type RunOptions, runSuiteOn } from "../runner/run-suite.ts";
-import { selectRequirements } from "../runner/select-requirements.ts";
-import { startWatchdog } from "../runner/timing/watchdog.ts";
-import { WorkerPool } from "../runner/workers/worker-pool.ts";
+import { CannotRunError } from "../subject/cannot-run-error.ts";
+import { resolveSettings } from "../stores/check-settings.ts";
+import { errorLine } from "../subject/error-line.ts";
+import { inProcessExecutor } from "../run/executor.ts";
+import { defaultConcurrency, type RunOptions, runSuiteOn } from "../run/run-suite.ts";
+import { selectRequirements } from "../run/select-requirements.ts";
+import { startWatchdog } from "../stores/timing/watchdog.ts";
+import { WorkerPool } from "../run/workers/worker-pool.ts";
 import { commandAsRun } from "./command-as-run.ts";
 import { interruptible } from "./interruption.ts";
 import { readLastFailures, recordFailures } from "./last-failures.ts";

@@ -1,7 +1,7 @@
 /** Keeps the passwords and tokens of addresses out of the command's output and reports. */
 
 import { redactMessage } from "@engenho/sdk";
-import type { Report } from "../report/report.ts";
+import type { Report } from "../verdict/report.ts";
 
 const addresses = new Set<string>();
 

@@ -1,8 +1,8 @@
 /** Connects `main` to the process's streams, signals and exit status, and runs it. */
 
 import { writeSync } from "node:fs";
-import { errorDetails, errorLine } from "../runner/results/error-line.ts";
-import { currentScope } from "../runner/leaks/requirement-scope.ts";
+import { errorDetails, errorLine } from "../subject/error-line.ts";
+import { currentScope } from "../stores/leaks/requirement-scope.ts";
 import { interrupt } from "./interruption.ts";
 import { main } from "./main.ts";
 import { redact } from "./secrets.ts";

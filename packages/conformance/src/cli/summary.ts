@@ -2,12 +2,12 @@
 
 import { type FailureGroup, groupFailures, noHeadline } from "../report/failure-groups.ts";
 import { replayCommand } from "../report/replay-command.ts";
-import type { Report, RequirementReport, SubjectReport } from "../report/report.ts";
+import type { Report, RequirementReport, SubjectReport } from "../verdict/report.ts";
 import { describeSize, untestedLines } from "../report/run-size.ts";
 import { traceLines } from "../report/trace-lines.ts";
-import { labelledCounts, outcomeOf, stoppedWords, verdictOf } from "../report/verdict.ts";
+import { labelledCounts, outcomeOf, stoppedWords, verdictOf } from "../report/wording.ts";
 import { requirements as suite } from "../requirements/index.ts";
-import { plural } from "../scenarios/plural.ts";
+import { plural } from "../checks/scenarios/plural.ts";
 import { align } from "./align.ts";
 import type { Paint } from "./paint.ts";
 

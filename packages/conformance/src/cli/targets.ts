@@ -8,12 +8,12 @@ import { extname, isAbsolute, join, relative } from "node:path";
 import { redactAddress } from "@engenho/sdk";
 import { hasScheme } from "@engenho/sdk/plugins";
 import { UsageError } from "@engenho/sdk/internal";
-import type { SubjectReport } from "../report/report.ts";
-import { addressSubject } from "../runner/subject/address-subject.ts";
-import { loadSubject } from "../runner/subject/load-subject.ts";
-import { programSubject, redactWord } from "../runner/program/program-subject.ts";
-import type { Subject } from "../runner/subject/subject.ts";
-import type { ProgramSource } from "../runner/subject/subject-source.ts";
+import type { SubjectReport } from "../verdict/report.ts";
+import { addressSubject } from "../subject/address-subject.ts";
+import { loadSubject } from "../subject/load-subject.ts";
+import { programSubject, redactWord } from "../subject/program/program-subject.ts";
+import type { Subject } from "../subject/subject.ts";
+import type { ProgramSource } from "../subject/subject-source.ts";
 import { editDistance } from "./edit-distance.ts";
 import { subcommands } from "./subcommands.ts";
 

@@ -1,8 +1,12 @@
 /** Decides from a backend's capabilities whether it can store a resource. */
 
 import type { Capabilities, KindDomain } from "@engenho/sdk";
-import type { Manifest } from "../fixtures/fixtures.ts";
-import { domainOf, acceptsClusterScope, acceptsName } from "../fixtures/kind-capabilities.ts";
+import type { Manifest } from "../checks/fixtures/fixtures.ts";
+import {
+  domainOf,
+  acceptsClusterScope,
+  acceptsName,
+} from "../checks/fixtures/kind-capabilities.ts";
 
 /**
  * Returns the reason that it cannot, phrased to follow the backend's name, or undefined if it can.

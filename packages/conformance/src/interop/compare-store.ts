@@ -8,10 +8,10 @@ import {
   type SnapshotEntry,
   type StoreBackend,
 } from "@engenho/sdk";
-import { assertBytes, assertEqual } from "../checkers/assertions.ts";
-import { errorLine } from "../runner/results/error-line.ts";
-import type { Manifest } from "../fixtures/fixtures.ts";
-import { assertKept } from "../checkers/kept-fields.ts";
+import { assertBytes, assertEqual } from "../checks/assertions.ts";
+import { errorLine } from "../subject/error-line.ts";
+import type { Manifest } from "../checks/fixtures/fixtures.ts";
+import { assertKept } from "../checks/kept-fields.ts";
 
 /** Compares the stored references. Returns one line if they differ. */
 export async function referenceProblems(

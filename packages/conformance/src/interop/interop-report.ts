@@ -1,6 +1,6 @@
 /** The schema of `interop.json`. Version 1 may gain fields but never loses any. */
 
-import type { Environment } from "../report/report.ts";
+import type { Environment } from "../verdict/report.ts";
 
 /**
  * `identical`: references, bodies and snapshot bytes are unchanged. `equal`: references and fields

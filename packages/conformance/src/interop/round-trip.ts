@@ -1,10 +1,10 @@
 /** One cell of the matrix: a snapshot goes from one backend into another, and back. */
 
 import { decodeSnapshot, type SnapshotEntry, type StoreBackend } from "@engenho/sdk";
-import { applyAtOnce } from "../fixtures/apply-manifests.ts";
-import type { Manifest } from "../fixtures/fixtures.ts";
-import { keepsBytes } from "../fixtures/kind-capabilities.ts";
-import { restores, snapshots } from "../fixtures/snapshot-capabilities.ts";
+import { applyAtOnce } from "../checks/fixtures/apply-manifests.ts";
+import type { Manifest } from "../checks/fixtures/fixtures.ts";
+import { keepsBytes } from "../checks/fixtures/kind-capabilities.ts";
+import { restores, snapshots } from "../checks/fixtures/snapshot-capabilities.ts";
 import { contentProblems, manifestsOf, referenceProblems } from "./compare-store.ts";
 import type { Aspect } from "./interop-report.ts";
 

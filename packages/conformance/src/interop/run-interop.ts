@@ -1,24 +1,24 @@
 /** Restores every subject's snapshot into every subject and back. */
 
 import { decodeEnvelope, decodeSnapshot, encodeSnapshot, type SnapshotEntry } from "@engenho/sdk";
-import { CannotRunError } from "../runner/results/cannot-run-error.ts";
-import { refuseSameNames } from "../runner/subject/refuse-same-names.ts";
+import { CannotRunError } from "../subject/cannot-run-error.ts";
+import { refuseSameNames } from "../subject/refuse-same-names.ts";
 import {
   type CheckOptions,
   type CheckSettings,
   resolveSettings,
-} from "../runner/check-settings.ts";
-import { formatDuration, settleUnlessIdle, timedOut } from "../runner/timing/deadline.ts";
-import { errorLine } from "../runner/results/error-line.ts";
-import type { Manifest } from "../fixtures/fixtures.ts";
-import { OpenStores } from "../runner/open-stores.ts";
-import { type PreparedSubject, prepareSubject } from "../runner/subject/prepare-subject.ts";
-import { createScope, runInScope } from "../runner/leaks/requirement-scope.ts";
-import { captureStrayErrors } from "../runner/leaks/stray-errors.ts";
-import type { Subject } from "../runner/subject/subject.ts";
-import { currentEnvironment } from "../report/environment.ts";
-import { kitVersion } from "../report/kit-version.ts";
-import { restores, snapshots } from "../fixtures/snapshot-capabilities.ts";
+} from "../stores/check-settings.ts";
+import { formatDuration, settleUnlessIdle, timedOut } from "../stores/timing/deadline.ts";
+import { errorLine } from "../subject/error-line.ts";
+import type { Manifest } from "../checks/fixtures/fixtures.ts";
+import { OpenStores } from "../stores/open-stores.ts";
+import { type PreparedSubject, prepareSubject } from "../run/prepare/prepare-subject.ts";
+import { createScope, runInScope } from "../stores/leaks/requirement-scope.ts";
+import { captureStrayErrors } from "../stores/leaks/stray-errors.ts";
+import type { Subject } from "../subject/subject.ts";
+import { currentEnvironment } from "../run/environment.ts";
+import { kitVersion } from "../run/kit-version.ts";
+import { restores, snapshots } from "../checks/fixtures/snapshot-capabilities.ts";
 import { refusal } from "./can-hold.ts";
 import type { CellResult, InteropCell, InteropReport, LeftOut } from "./interop-report.ts";
 import { rustSnapshot } from "./rust-snapshot.ts";

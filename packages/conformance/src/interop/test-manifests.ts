@@ -10,12 +10,12 @@ import {
   nomadHcl,
   referenceKey,
 } from "@engenho/sdk";
-import { samplesOf } from "../fixtures/apply-manifests.ts";
-import { type Manifest, nativeManifest } from "../fixtures/fixtures.ts";
-import type { PreparedSubject } from "../runner/subject/prepare-subject.ts";
-import type { Sample } from "../runner/subject/subject.ts";
+import { samplesOf } from "../checks/fixtures/apply-manifests.ts";
+import { type Manifest, nativeManifest } from "../checks/fixtures/fixtures.ts";
+import type { PreparedSubject } from "../run/prepare/prepare-subject.ts";
+import type { Sample } from "../subject/subject.ts";
 import { trickyJson, trickyReference, trickyYaml } from "../requirements/core/tricky-manifests.ts";
-import { weirdNames } from "../fixtures/weird-names.ts";
+import { weirdNames } from "../checks/fixtures/weird-names.ts";
 
 const encoder = new TextEncoder();
 

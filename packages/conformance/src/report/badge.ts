@@ -1,8 +1,8 @@
 /** Renders a conformance badge, as an SVG and as a shields.io endpoint. */
 
 import { markup } from "./markup.ts";
-import type { ProfileReport, Report } from "./report.ts";
-import { isPartialRun, verdictOf } from "./verdict.ts";
+import type { ProfileReport, Report } from "../verdict/report.ts";
+import { isPartialRun, verdictOf } from "./wording.ts";
 import { wasQuick } from "./run-size.ts";
 
 /** What a badge says, and its colour for shields.io. */

@@ -2,8 +2,8 @@
 
 import { foundationsOf, specialCasesOf } from "../requirements/foundations.ts";
 import { requirements } from "../requirements/index.ts";
-import { decides } from "./provisional.ts";
-import type { RequirementReport, SelectedRequirement } from "./report.ts";
+import { decides } from "../verdict/provisional.ts";
+import type { RequirementReport, SelectedRequirement } from "../verdict/report.ts";
 
 /** Failures with one cause. */
 export interface FailureGroup {

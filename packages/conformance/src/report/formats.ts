@@ -4,7 +4,7 @@ import { renderBadge, renderBadgeEndpoint } from "./badge.ts";
 import { renderHtml } from "./html/page.ts";
 import { renderJUnit } from "./junit.ts";
 import { renderMarkdown } from "./markdown.ts";
-import type { Report } from "./report.ts";
+import type { Report } from "../verdict/report.ts";
 
 /**
  * `html`: a standalone page. `markdown`: a summary. `junit`: for CI servers. `json`: all data.

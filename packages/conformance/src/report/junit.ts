@@ -1,12 +1,12 @@
 /** Renders a report as JUnit XML: one suite per subject and profile, one test per requirement. */
 
-import { profiles } from "../runner/select-requirements.ts";
+import { profiles } from "../run/select-requirements.ts";
 import { type Markup, markup } from "./markup.ts";
-import { failsRun } from "./provisional.ts";
+import { failsRun } from "../verdict/provisional.ts";
 import { replayCommand } from "./replay-command.ts";
-import type { Report, RequirementReport, SubjectReport } from "./report.ts";
+import type { Report, RequirementReport, SubjectReport } from "../verdict/report.ts";
 import { describeSize } from "./run-size.ts";
-import { selectionWords } from "./verdict.ts";
+import { selectionWords } from "./wording.ts";
 
 /** A JUnit test case. */
 interface Case {

@@ -3,7 +3,7 @@
 import { type FailureGroup, groupFailures, noHeadline } from "./failure-groups.ts";
 import { pieces } from "./prose.ts";
 import { replayCommand } from "./replay-command.ts";
-import type { Report, SubjectReport } from "./report.ts";
+import type { Report, SubjectReport } from "../verdict/report.ts";
 import { describeSize, untestedLines } from "./run-size.ts";
 import { traceLines } from "./trace-lines.ts";
 import {
@@ -14,7 +14,7 @@ import {
   selectionWords,
   stoppedWords,
   verdictOf,
-} from "./verdict.ts";
+} from "./wording.ts";
 import { visible } from "./visible.ts";
 
 /** Renders the whole file in GitHub-flavoured Markdown. */

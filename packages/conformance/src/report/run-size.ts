@@ -1,7 +1,7 @@
 /** Describes how much a run tested. */
 
-import { isQuickMode } from "../runner/check-settings.ts";
-import type { Report, SubjectReport } from "./report.ts";
+import { isQuickMode } from "../stores/check-settings.ts";
+import type { Report, SubjectReport } from "../verdict/report.ts";
 
 /** Whether the run was in quick mode, by `--quick` or by a small time budget. */
 export function wasQuick({ settings }: Pick<Report, "settings">): boolean {

@@ -1,6 +1,6 @@
 /** Formats the trace of a failure. */
 
-import type { RequirementReport } from "./report.ts";
+import type { RequirementReport } from "../verdict/report.ts";
 
 /** In a trace of more steps, those without a relevant call are left out. */
 const manySteps = 30;

@@ -4,7 +4,7 @@ import { existsSync } from "node:fs";
 import { mkdir, rename, rm, stat, writeFile } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
 import { type ReportFormat, reportFormats, renderReport } from "./formats.ts";
-import type { Report } from "./report.ts";
+import type { Report } from "../verdict/report.ts";
 
 /**
  * Creates a directory and its parents. Avoids `mkdir`'s `recursive` option, which loops forever

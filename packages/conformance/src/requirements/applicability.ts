@@ -1,7 +1,7 @@
 /** Conditions for `appliesTo` that carry their own description, for `explain` and `--verbose`. */
 
 import type { Capabilities } from "@engenho/sdk";
-import type { Subject } from "../runner/subject/subject.ts";
+import type { Subject } from "../subject/subject.ts";
 import type { Requirement } from "./requirement.ts";
 
 /** The type of `appliesTo`. */

@@ -1,8 +1,8 @@
 /** The conditions that several requirements share. */
 
 import type { Capabilities, ResourceFormat } from "@engenho/sdk";
-import { Fixtures } from "../fixtures/fixtures.ts";
-import { restores, snapshots } from "../fixtures/snapshot-capabilities.ts";
+import { Fixtures } from "../checks/fixtures/fixtures.ts";
+import { restores, snapshots } from "../checks/fixtures/snapshot-capabilities.ts";
 import { allOf, anyOf, type Condition, condition } from "./applicability.ts";
 
 /** The capability has this value. */

@@ -1,8 +1,8 @@
 /** Puts a store into the failed state. */
 
-import { assertRejects } from "../checkers/assertions.ts";
-import { fixturesOf } from "../fixtures/fixtures.ts";
-import type { CheckContext } from "../runner/check-context.ts";
+import { assertRejects } from "../checks/assertions.ts";
+import { fixturesOf } from "../checks/fixtures/fixtures.ts";
+import type { CheckContext } from "../stores/check-context.ts";
 
 /** Makes the system fail, and makes a write so that the store notices. */
 export async function failStore(context: CheckContext): Promise<void> {

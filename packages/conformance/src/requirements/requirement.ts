@@ -1,8 +1,8 @@
 /** The definition of a requirement: its sentence, its reason, and the check that tests it. */
 
 import type { Capabilities } from "@engenho/sdk";
-import type { CheckContext } from "../runner/check-context.ts";
-import type { Subject } from "../runner/subject/subject.ts";
+import type { CheckContext } from "../stores/check-context.ts";
+import type { Subject } from "../subject/subject.ts";
 
 /** A group of requirements with its own result. */
 export type Profile = "core" | "watch" | "snapshot" | "concurrency" | "durability" | "external";

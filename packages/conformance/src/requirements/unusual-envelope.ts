@@ -1,8 +1,8 @@
 /** A valid envelope in an unusual encoding. */
 
 import { decodeEnvelope, type StoreBackend } from "@engenho/sdk";
-import { CborEncoder } from "../fixtures/cbor-encodings.ts";
-import { fixturesOf, type Manifest } from "../fixtures/fixtures.ts";
+import { CborEncoder } from "../checks/fixtures/cbor-encodings.ts";
+import { fixturesOf, type Manifest } from "../checks/fixtures/fixtures.ts";
 
 const plain = new CborEncoder();
 const long = new CborEncoder({ long: true });

@@ -4,9 +4,9 @@ import { relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { shellQuote } from "@engenho/sdk/internal";
 import { beforeAll, describe, test, vi } from "vitest";
-import { failsRun } from "../report/provisional.ts";
+import { failsRun } from "../verdict/provisional.ts";
 import { replayOptions } from "../report/replay-command.ts";
-import type { RequirementReport } from "../report/report.ts";
+import type { RequirementReport } from "../verdict/report.ts";
 import { traceLines } from "../report/trace-lines.ts";
 import { requirements as suite } from "../requirements/index.ts";
 import type { Requirement } from "../requirements/requirement.ts";
@@ -14,18 +14,18 @@ import {
   type CheckOptions,
   type CheckSettings,
   resolveSettings,
-} from "../runner/check-settings.ts";
-import { trackHandles } from "../runner/leaks/handle-tracker.ts";
-import { prepareSubject } from "../runner/subject/prepare-subject.ts";
-import { checkRequirement } from "../runner/run-requirement.ts";
-import { applicable, staleKnownFailures } from "../runner/run-subject.ts";
-import { profiles } from "../runner/select-requirements.ts";
-import { captureStrayErrors } from "../runner/leaks/stray-errors.ts";
-import type { Subject } from "../runner/subject/subject.ts";
-import { Admission, handleLimit } from "../runner/admission.ts";
-import { isDisturbed, Repeats } from "../runner/repeats.ts";
-import { type RequirementOutcome } from "../runner/results/outcome.ts";
-import { applyKnownFailures } from "../runner/results/known-failures.ts";
+} from "../stores/check-settings.ts";
+import { trackHandles } from "../stores/leaks/handle-tracker.ts";
+import { prepareSubject } from "../run/prepare/prepare-subject.ts";
+import { checkRequirement } from "../run/run-attempt.ts";
+import { applicable, staleKnownFailures } from "../run/run-subject.ts";
+import { profiles } from "../run/select-requirements.ts";
+import { captureStrayErrors } from "../stores/leaks/stray-errors.ts";
+import type { Subject } from "../subject/subject.ts";
+import { Admission, handleLimit } from "../run/admission.ts";
+import { isDisturbed, Repeats } from "../run/repeats.ts";
+import { type RequirementOutcome } from "../run/outcome.ts";
+import { applyKnownFailures } from "../verdict/known-failures.ts";
 
 /** The options of {@link conformance}. All have defaults. */
 export interface ConformanceOptions extends CheckOptions {

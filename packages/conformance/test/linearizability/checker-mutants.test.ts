@@ -1,7 +1,7 @@
 /** The test histories are strong enough to expose every buggy version of the checker. */
 
 import { describe, expect, test } from "vitest";
-import type { Operation } from "../../src/checkers/linearizability/operation.ts";
+import type { Operation } from "../../src/checks/linearizability/operation.ts";
 import {
   type Checker,
   checkerMutants,

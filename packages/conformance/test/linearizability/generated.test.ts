@@ -4,11 +4,11 @@
  */
 
 import { describe, expect, test } from "vitest";
-import { checkLinearizability } from "../../src/checkers/linearizability/check-linearizability.ts";
-import type { Operation } from "../../src/checkers/linearizability/operation.ts";
-import { absent, anything } from "../../src/checkers/linearizability/resource-model.ts";
-import { searchOrder } from "../../src/checkers/linearizability/search.ts";
-import { shortestIllegal } from "../../src/checkers/linearizability/shortest-illegal.ts";
+import { checkLinearizability } from "../../src/checks/linearizability/check-linearizability.ts";
+import type { Operation } from "../../src/checks/linearizability/operation.ts";
+import { absent, anything } from "../../src/checks/linearizability/resource-model.ts";
+import { searchOrder } from "../../src/checks/linearizability/search.ts";
+import { shortestIllegal } from "../../src/checks/linearizability/shortest-illegal.ts";
 import { hasOrder } from "../support/linearizability/brute-force.ts";
 import { plants } from "../support/linearizability/plant.ts";
 import { Random } from "../support/linearizability/random.ts";

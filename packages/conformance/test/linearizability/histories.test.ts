@@ -1,9 +1,9 @@
 /** Explicit example histories: which are linearizable, and how the others are reported. */
 
 import { describe, expect, test } from "vitest";
-import { checkLinearizability } from "../../src/checkers/linearizability/check-linearizability.ts";
-import type { Operation } from "../../src/checkers/linearizability/operation.ts";
-import { showBriefly } from "../../src/checkers/linearizability/show-history.ts";
+import { checkLinearizability } from "../../src/checks/linearizability/check-linearizability.ts";
+import type { Operation } from "../../src/checks/linearizability/operation.ts";
+import { showBriefly } from "../../src/checks/linearizability/show-history.ts";
 import { hasOrder } from "../support/linearizability/brute-force.ts";
 import {
   illegalHistories as bad,

@@ -7,9 +7,9 @@ import { setImmediate as nextTurn } from "node:timers/promises";
 import { requirements } from "../../src/index.ts";
 import { type Capabilities, defaultCapabilities, referenceKey } from "@engenho/sdk";
 import { expect, test } from "vitest";
-import type { Bug } from "../../src/mutants/subjects/bug.ts";
-import { followedMemory } from "../../src/mutants/subjects/followed-memory.ts";
-import { distorting } from "../../src/mutants/subjects/watch-bug.ts";
+import type { Bug } from "../../mutants/subjects/bug.ts";
+import { followedMemory } from "../../mutants/subjects/followed-memory.ts";
+import { distorting } from "../../mutants/subjects/watch-bug.ts";
 import { shortcomings } from "./shortcomings.ts";
 
 const external = requirements.filter(({ profile }) => profile === "external");

@@ -3,7 +3,7 @@
 import { requirements } from "../../src/index.ts";
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { judgeMutant, mutants, soundSubjects } from "../../src/mutants/index.ts";
+import { judgeMutant, mutants, soundSubjects } from "../../mutants/index.ts";
 import { shortcomings } from "./shortcomings.ts";
 
 const ids = new Set(requirements.map(({ id }) => id));

@@ -2,7 +2,10 @@
 
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { createSimulatedDisk, type SimulatedDisk } from "../../src/fixtures/simulated-disk.ts";
+import {
+  createSimulatedDisk,
+  type SimulatedDisk,
+} from "../../src/checks/fixtures/simulated-disk.ts";
 
 const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
 

@@ -4,8 +4,8 @@ import { fail } from "node:assert";
 import type { CheckContext, Requirement } from "../../src/index.ts";
 import { BackendError } from "@engenho/sdk";
 import { expect, test } from "vitest";
-import { inMemory } from "../../src/mutants/subjects/bug.ts";
-import { judgeMutant, type Mutant, type MutantOptions } from "../../src/mutants/index.ts";
+import { inMemory } from "../../mutants/subjects/bug.ts";
+import { judgeMutant, type Mutant, type MutantOptions } from "../../mutants/index.ts";
 
 /** A mutant whose bug is in `resourceCount`. */
 function mutant(parts: Partial<Mutant> = {}): Mutant {

@@ -1,6 +1,6 @@
 /** Makes a report look as if the command had produced it. */
 
-import type { Report } from "../../src/report/report.ts";
+import type { Report } from "../../src/verdict/report.ts";
 
 export function asCommanded(report: Report, command: string, modules: readonly string[]): Report {
   const subjects = report.subjects.map((each, index) => ({

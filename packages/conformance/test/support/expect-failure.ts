@@ -1,7 +1,7 @@
 /** Asserts that a requirement finds a bug, and says so. */
 
 import { expect } from "vitest";
-import type { Subject } from "../../src/runner/subject/subject.ts";
+import type { Subject } from "../../src/subject/subject.ts";
 import type { Requirement } from "../../src/requirements/requirement.ts";
 import { runAll } from "./fake-backend.ts";
 

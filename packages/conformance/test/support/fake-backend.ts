@@ -1,10 +1,10 @@
 /** Minimal backends and requirements for testing the runner. */
 
 import { defaultCapabilities, type StoreBackend } from "@engenho/sdk";
-import type { CheckContext } from "../../src/runner/check-context.ts";
-import { runSuite, type RunOptions } from "../../src/runner/run-suite.ts";
-import type { Subject } from "../../src/runner/subject/subject.ts";
-import type { RequirementReport, SubjectReport } from "../../src/report/report.ts";
+import type { CheckContext } from "../../src/stores/check-context.ts";
+import { runSuite, type RunOptions } from "../../src/run/run-suite.ts";
+import type { Subject } from "../../src/subject/subject.ts";
+import type { RequirementReport, SubjectReport } from "../../src/verdict/report.ts";
 import type { Requirement } from "../../src/requirements/requirement.ts";
 
 function nothing(): Promise<never> {

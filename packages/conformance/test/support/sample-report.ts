@@ -1,15 +1,15 @@
 /** Builds reports of any size for testing the renderers. */
 
 import { defaultCapabilities } from "@engenho/sdk";
-import { profiles } from "../../src/runner/select-requirements.ts";
-import { summarizeProfiles } from "../../src/report/summarize-profiles.ts";
+import { profiles } from "../../src/run/select-requirements.ts";
+import { summarizeProfiles } from "../../src/verdict/summarize-profiles.ts";
 import type {
   Report,
   RequirementReport,
   RequirementStatus,
   SelectedRequirement,
   SubjectReport,
-} from "../../src/report/report.ts";
+} from "../../src/verdict/report.ts";
 import { requirements as suite } from "../../src/requirements/index.ts";
 
 /**

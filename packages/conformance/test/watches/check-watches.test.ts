@@ -3,7 +3,7 @@
  */
 
 import { describe, expect, test } from "vitest";
-import { checkWatches } from "../../src/checkers/watches/check-watches.ts";
+import { checkWatches } from "../../src/checks/watches/check-watches.ts";
 import { Random } from "../support/linearizability/random.ts";
 import { watchPlants } from "../support/watches/plant-watch.ts";
 import { simulateWatches } from "../support/watches/simulate-watches.ts";

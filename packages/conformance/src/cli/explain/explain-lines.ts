@@ -1,7 +1,7 @@
 /** Formats the explanation of one requirement. */
 
 import { existsSync } from "node:fs";
-import { isProvisional } from "../../report/provisional.ts";
+import { isProvisional } from "../../verdict/provisional.ts";
 import { applicability } from "../../requirements/applicability.ts";
 import type { Requirement } from "../../requirements/requirement.ts";
 import type { Paint } from "../paint.ts";

@@ -8,7 +8,6 @@ import { listLines } from "../list/list-lines.ts";
 import { readOptions } from "../read-options.ts";
 import type { Subcommand } from "../subcommand.ts";
 import { explainLines } from "./explain-lines.ts";
-import { knownBugs } from "./known-bugs.ts";
 import { nearestIds } from "./nearest-ids.ts";
 
 const help = `Usage: conformance explain <id or profile…>
@@ -41,11 +40,11 @@ export const explain: Subcommand = {
     // Resolve every id first, so that an unknown one fails before anything is printed.
     const wanted = positionals.map(requirementNamed);
     const command = commandAsRun(process.argv[1]);
-    // Loaded on demand: no other command needs the mutants.
-    const { mutants } = await import("../../mutants/index.ts");
+    // Loaded on demand: no other command needs them.
+    const { knownBugs } = await import("./known-bugs.ts");
     for (const [index, requirement] of wanted.entries()) {
       if (index > 0) terminal.line("");
-      const bugs = knownBugs(requirement.id, mutants);
+      const bugs = knownBugs[requirement.id] ?? [];
       for (const line of explainLines(requirement, command, terminal.paint, bugs))
         terminal.line(line);
     }

@@ -8,7 +8,7 @@ import { createRequire } from "node:module";
 import { dirname, join, resolve, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import { shellQuote } from "@engenho/sdk/internal";
-import { kitVersion } from "../../report/kit-version.ts";
+import { kitVersion } from "../../run/kit-version.ts";
 import { tarballOf } from "./tarball.ts";
 
 const required = ["@engenho/sdk", "@engenho/conformance"];

@@ -4,8 +4,8 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { UsageError, shellQuote } from "@engenho/sdk/internal";
 import { makeReportDirectory as makeDirectory } from "../../report/write-reports.ts";
-import { CannotRunError } from "../../runner/results/cannot-run-error.ts";
-import { errorLine } from "../../runner/results/error-line.ts";
+import { CannotRunError } from "../../subject/cannot-run-error.ts";
+import { errorLine } from "../../subject/error-line.ts";
 import { refuseNonEmpty } from "./scaffold.ts";
 
 interface Language {

@@ -2,8 +2,8 @@
 
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { CannotRunError } from "../../runner/results/cannot-run-error.ts";
-import { errorLine } from "../../runner/results/error-line.ts";
+import { CannotRunError } from "../../subject/cannot-run-error.ts";
+import { errorLine } from "../../subject/error-line.ts";
 import { makeReportDirectory as makeDirectory } from "../../report/write-reports.ts";
 import type { KitSource } from "./kit-source.ts";
 import { pascalCase } from "./package-name.ts";

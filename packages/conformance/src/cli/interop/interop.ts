@@ -2,16 +2,16 @@
 
 import { join } from "node:path";
 import { UsageError } from "@engenho/sdk/internal";
-import { resolveSettings } from "../../runner/check-settings.ts";
-import type { Subject } from "../../runner/subject/subject.ts";
+import { resolveSettings } from "../../stores/check-settings.ts";
+import type { Subject } from "../../subject/subject.ts";
 import { isInteroperable } from "../../interop/interop-report.ts";
 import { runInterop } from "../../interop/run-interop.ts";
 import { makeReportDirectory, replaceFile } from "../../report/write-reports.ts";
-import { loadSubject } from "../../runner/subject/load-subject.ts";
+import { loadSubject } from "../../subject/load-subject.ts";
 import { milliseconds, readOptions } from "../read-options.ts";
 import { withReportErrors } from "../report-errors.ts";
 import type { Subcommand } from "../subcommand.ts";
-import { startWatchdog } from "../../runner/timing/watchdog.ts";
+import { startWatchdog } from "../../stores/timing/watchdog.ts";
 import { matrixLines } from "./matrix-lines.ts";
 
 const help = `Usage: conformance interop <subject.ts…> [options]

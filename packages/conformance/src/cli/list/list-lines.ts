@@ -1,6 +1,6 @@
 /** Formats the list of requirements. */
 
-import { isProvisional } from "../../report/provisional.ts";
+import { isProvisional } from "../../verdict/provisional.ts";
 import type { Requirement } from "../../requirements/requirement.ts";
 import { align } from "../align.ts";
 

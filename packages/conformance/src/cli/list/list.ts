@@ -1,8 +1,8 @@
 /** `conformance list`: the requirements, for people or as JSON. */
 
 import { UsageError } from "@engenho/sdk/internal";
-import { selectRequirements } from "../../runner/select-requirements.ts";
-import { isProvisional } from "../../report/provisional.ts";
+import { selectRequirements } from "../../run/select-requirements.ts";
+import { isProvisional } from "../../verdict/provisional.ts";
 import { requirements } from "../../requirements/index.ts";
 import type { Requirement } from "../../requirements/requirement.ts";
 import { applicability } from "../../requirements/applicability.ts";

@@ -1,7 +1,7 @@
 /** The table of capabilities, which decide what applies to each subject. */
 
 import { type Markup, markup } from "../markup.ts";
-import type { Report } from "../report.ts";
+import type { Report } from "../../verdict/report.ts";
 
 /** A collapsed table with one row per capability and one column per subject. */
 export function capabilitiesSection({ subjects }: Report): readonly Markup[] {

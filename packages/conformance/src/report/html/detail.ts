@@ -3,9 +3,9 @@
 import { type Markup, markup } from "../markup.ts";
 import { pieces } from "../prose.ts";
 import { replayCommand } from "../replay-command.ts";
-import type { Report, RequirementReport } from "../report.ts";
+import type { Report, RequirementReport } from "../../verdict/report.ts";
 import { traceLines } from "../trace-lines.ts";
-import { outcomeOf, outcomeWords } from "../verdict.ts";
+import { outcomeOf, outcomeWords } from "../wording.ts";
 
 /** A result that one or more subjects share. */
 interface Entry {

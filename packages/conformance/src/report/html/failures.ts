@@ -3,10 +3,10 @@
 import { type FailureGroup, groupFailures, noHeadline } from "../failure-groups.ts";
 import { type Markup, markup } from "../markup.ts";
 import { replayCommand } from "../replay-command.ts";
-import type { Report, SubjectReport } from "../report.ts";
+import type { Report, SubjectReport } from "../../verdict/report.ts";
 import { untestedLines } from "../run-size.ts";
 import { sentence, trace } from "./detail.ts";
-import { plural } from "../../scenarios/plural.ts";
+import { plural } from "../../checks/scenarios/plural.ts";
 
 interface Cause {
   readonly subject: SubjectReport;

@@ -1,9 +1,9 @@
 /** The overview table: the result of each profile for each subject. */
 
 import { type Markup, markup } from "../markup.ts";
-import type { ProfileReport, Report } from "../report.ts";
+import type { ProfileReport, Report } from "../../verdict/report.ts";
 import type { Profile } from "../../requirements/requirement.ts";
-import { labelledCounts, profilesOf } from "../verdict.ts";
+import { labelledCounts, profilesOf } from "../wording.ts";
 
 const classes = { conformant: "passed", partial: "skipped", "not-conformant": "failed" } as const;
 

@@ -1,9 +1,9 @@
 /** Renders a report as one self-contained HTML page. Only its filters need scripts. */
 
 import { type Markup, markup } from "../markup.ts";
-import type { Report } from "../report.ts";
+import type { Report } from "../../verdict/report.ts";
 import { describeSize, wasQuick } from "../run-size.ts";
-import { selectionWords, stoppedWords, verdictOf } from "../verdict.ts";
+import { selectionWords, stoppedWords, verdictOf } from "../wording.ts";
 import { inlineAsset } from "./assets.ts";
 import { capabilitiesSection } from "./capabilities.ts";
 import { causeList, failuresSection, untestedSection } from "./failures.ts";

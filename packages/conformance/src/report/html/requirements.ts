@@ -1,9 +1,9 @@
 /** The main table: one row per requirement, one column per subject. */
 
-import { profiles } from "../../runner/select-requirements.ts";
+import { profiles } from "../../run/select-requirements.ts";
 import { type Markup, markup } from "../markup.ts";
-import type { Report, RequirementReport, SelectedRequirement } from "../report.ts";
-import { type Outcome, outcomeOf, outcomeWords, profilesOf } from "../verdict.ts";
+import type { Report, RequirementReport, SelectedRequirement } from "../../verdict/report.ts";
+import { type Outcome, outcomeOf, outcomeWords, profilesOf } from "../wording.ts";
 import { detail, sentence } from "./detail.ts";
 
 /**

@@ -1,15 +1,15 @@
 /** Concurrency requirements: the results that concurrent clients may get. */
 
 import fc, { type Arbitrary, type Scheduler } from "fast-check";
-import { assertProperty } from "../../checkers/assert-property.ts";
-import { fail } from "../../checkers/assertions.ts";
-import { HistoryRecorder } from "../../checkers/history-recorder.ts";
-import { checkLinearizability } from "../../checkers/linearizability/check-linearizability.ts";
-import type { Operation } from "../../checkers/linearizability/operation.ts";
-import { showBriefly } from "../../checkers/linearizability/show-history.ts";
-import { findStaleRead, relaxReads } from "../../checkers/sessions.ts";
-import type { CheckContext } from "../../runner/check-context.ts";
-import { isQuickMode } from "../../runner/check-settings.ts";
+import { assertProperty } from "../../checks/assert-property.ts";
+import { fail } from "../../checks/assertions.ts";
+import { HistoryRecorder } from "../../checks/history-recorder.ts";
+import { checkLinearizability } from "../../checks/linearizability/check-linearizability.ts";
+import type { Operation } from "../../checks/linearizability/operation.ts";
+import { showBriefly } from "../../checks/linearizability/show-history.ts";
+import { findStaleRead, relaxReads } from "../../checks/sessions.ts";
+import type { CheckContext } from "../../stores/check-context.ts";
+import { isQuickMode } from "../../stores/check-settings.ts";
 import {
   abortAtEveryDelay,
   abortOneWrite,
@@ -28,7 +28,7 @@ import {
   waitForLateEffects,
   watchAll,
   writeWithoutWaiting,
-} from "../../scenarios/index.ts";
+} from "../../checks/scenarios/index.ts";
 import { allOf } from "../applicability.ts";
 import { concurrencyMust } from "../chapters.ts";
 import {

@@ -2,8 +2,8 @@
 
 import fc, { type Arbitrary, type Scheduler } from "fast-check";
 import type { ResourceRef, Revision, StoreBackend } from "@engenho/sdk";
-import type { HistoryRecorder } from "../../checkers/history-recorder.ts";
-import { fixturesOf } from "../../fixtures/fixtures.ts";
+import type { HistoryRecorder } from "../../checks/history-recorder.ts";
+import { fixturesOf } from "../../checks/fixtures/fixtures.ts";
 
 /** One call of one client. */
 interface Call {

@@ -50,7 +50,7 @@ import {
   writeSameNameEverywhere,
   writeTriples,
   writeWithoutWaiting,
-} from "../../scenarios/index.ts";
+} from "../../checks/scenarios/index.ts";
 import { concurrencyMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 

@@ -1,11 +1,11 @@
 /** CORE-055 and CORE-056: aborted calls. */
 
-import { assertEqual, assertResolves, rejection } from "../../checkers/assertions.ts";
-import { assertVerbsReject, isRead, verbCalls } from "../../checkers/verb-calls.ts";
-import { applyNamed } from "../../fixtures/apply-manifests.ts";
-import { fixturesOf } from "../../fixtures/fixtures.ts";
-import type { CheckContext } from "../../runner/check-context.ts";
-import { abortAtEveryDelay, scenario, waitForLateEffects } from "../../scenarios/index.ts";
+import { assertEqual, assertResolves, rejection } from "../../checks/assertions.ts";
+import { assertVerbsReject, isRead, verbCalls } from "../../checks/verb-calls.ts";
+import { applyNamed } from "../../checks/fixtures/apply-manifests.ts";
+import { fixturesOf } from "../../checks/fixtures/fixtures.ts";
+import type { CheckContext } from "../../stores/check-context.ts";
+import { abortAtEveryDelay, scenario, waitForLateEffects } from "../../checks/scenarios/index.ts";
 import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 

@@ -1,8 +1,8 @@
 /** Core requirements for `apply` and `delete`. */
 
-import { assertEqual, assertRejects } from "../../checkers/assertions.ts";
-import { maxBodyBytesOf } from "../../fixtures/kind-capabilities.ts";
-import type { CheckContext } from "../../runner/check-context.ts";
+import { assertEqual, assertRejects } from "../../checks/assertions.ts";
+import { maxBodyBytesOf } from "../../checks/fixtures/kind-capabilities.ts";
+import type { CheckContext } from "../../stores/check-context.ts";
 import {
   applyAll,
   applyManySizes,
@@ -21,8 +21,8 @@ import {
   writeEveryFormat,
   writeSameNameEverywhere,
   writeWithoutWaiting,
-} from "../../scenarios/index.ts";
-import { notApplicable } from "../../scenarios/not-applicable.ts";
+} from "../../checks/scenarios/index.ts";
+import { notApplicable } from "../../checks/scenarios/not-applicable.ts";
 import { coreMust } from "../chapters.ts";
 import { supportsPreconditions } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";

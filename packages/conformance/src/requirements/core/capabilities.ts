@@ -8,25 +8,25 @@ import {
   assertResolves,
   fail,
   rejection,
-} from "../../checkers/assertions.ts";
-import { assertKept } from "../../checkers/kept-fields.ts";
-import { referenceCalls, verbCalls } from "../../checkers/verb-calls.ts";
-import { Fixtures, fixturesOf } from "../../fixtures/fixtures.ts";
+} from "../../checks/assertions.ts";
+import { assertKept } from "../../checks/kept-fields.ts";
+import { referenceCalls, verbCalls } from "../../checks/verb-calls.ts";
+import { Fixtures, fixturesOf } from "../../checks/fixtures/fixtures.ts";
 import {
   namedKinds,
   preconditionsOf,
   acceptsOtherKinds,
-} from "../../fixtures/kind-capabilities.ts";
+} from "../../checks/fixtures/kind-capabilities.ts";
 import {
   largestManifest,
   largestTriedBody,
   limitedKinds,
   sizeLimitOf,
   tooLargeManifest,
-} from "../../fixtures/large-manifests.ts";
-import { suiteFormats } from "../../fixtures/suite-manifest.ts";
-import type { CheckContext } from "../../runner/check-context.ts";
-import { scenario, writeEveryFormat } from "../../scenarios/index.ts";
+} from "../../checks/fixtures/large-manifests.ts";
+import { suiteFormats } from "../../checks/fixtures/suite-manifest.ts";
+import type { CheckContext } from "../../stores/check-context.ts";
+import { scenario, writeEveryFormat } from "../../checks/scenarios/index.ts";
 import { condition } from "../applicability.ts";
 import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";

@@ -1,7 +1,7 @@
 /** CORE-100 to CORE-107: what an acknowledged write survives. */
 
-import { applySamples, assertSamples } from "../../fixtures/apply-manifests.ts";
-import type { CheckContext } from "../../runner/check-context.ts";
+import { applySamples, assertSamples } from "../../checks/fixtures/apply-manifests.ts";
+import type { CheckContext } from "../../stores/check-context.ts";
 import {
   applyAll,
   applyOrDelete,
@@ -23,7 +23,7 @@ import {
   scenario,
   scenarioNeeding,
   verifyAll,
-} from "../../scenarios/index.ts";
+} from "../../checks/scenarios/index.ts";
 import { allOf } from "../applicability.ts";
 import { coreMust } from "../chapters.ts";
 import { acceptsAnything, declares, isDurable } from "../conditions.ts";

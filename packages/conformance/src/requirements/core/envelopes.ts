@@ -7,11 +7,11 @@ import {
   assertReference,
   assertRejects,
   assertResolves,
-} from "../../checkers/assertions.ts";
-import { assertKept } from "../../checkers/kept-fields.ts";
-import { Fixtures, fixturesOf, type Manifest } from "../../fixtures/fixtures.ts";
-import { formatsOf, textFormatsOf } from "../../fixtures/kind-capabilities.ts";
-import type { CheckContext } from "../../runner/check-context.ts";
+} from "../../checks/assertions.ts";
+import { assertKept } from "../../checks/kept-fields.ts";
+import { Fixtures, fixturesOf, type Manifest } from "../../checks/fixtures/fixtures.ts";
+import { formatsOf, textFormatsOf } from "../../checks/fixtures/kind-capabilities.ts";
+import type { CheckContext } from "../../stores/check-context.ts";
 import {
   applyAll,
   applyManySizes,
@@ -19,7 +19,7 @@ import {
   scenario,
   verifyAll,
   writeEveryFormat,
-} from "../../scenarios/index.ts";
+} from "../../checks/scenarios/index.ts";
 import { allOf, anyOf, condition } from "../applicability.ts";
 import { coreMust } from "../chapters.ts";
 import { acceptsAnything, declares, hasOwnManifests } from "../conditions.ts";

@@ -15,12 +15,12 @@ import {
   rejection,
   show,
   violate,
-} from "../../checkers/assertions.ts";
-import { concat } from "../../fixtures/cbor-encodings.ts";
-import { fixturesOf, type Manifest } from "../../fixtures/fixtures.ts";
-import { snapshotEntry } from "../../fixtures/snapshot-entry.ts";
-import type { CheckContext } from "../../runner/check-context.ts";
-import { makeInvalidCalls, scenario } from "../../scenarios/index.ts";
+} from "../../checks/assertions.ts";
+import { concat } from "../../checks/fixtures/cbor-encodings.ts";
+import { fixturesOf, type Manifest } from "../../checks/fixtures/fixtures.ts";
+import { snapshotEntry } from "../../checks/fixtures/snapshot-entry.ts";
+import type { CheckContext } from "../../stores/check-context.ts";
+import { makeInvalidCalls, scenario } from "../../checks/scenarios/index.ts";
 import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 

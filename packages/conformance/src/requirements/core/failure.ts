@@ -1,12 +1,12 @@
 /** CORE-114 to CORE-116: failed stores. */
 
-import { assert, assertEqual, assertResolves, rejection } from "../../checkers/assertions.ts";
-import { assertKept } from "../../checkers/kept-fields.ts";
-import { assertVerbsReject, isRead, verbCalls } from "../../checkers/verb-calls.ts";
-import { applyNamed } from "../../fixtures/apply-manifests.ts";
-import type { Manifest } from "../../fixtures/fixtures.ts";
-import type { CheckContext } from "../../runner/check-context.ts";
-import { withResultTimeout } from "../../runner/timing/result-timeout.ts";
+import { assert, assertEqual, assertResolves, rejection } from "../../checks/assertions.ts";
+import { assertKept } from "../../checks/kept-fields.ts";
+import { assertVerbsReject, isRead, verbCalls } from "../../checks/verb-calls.ts";
+import { applyNamed } from "../../checks/fixtures/apply-manifests.ts";
+import type { Manifest } from "../../checks/fixtures/fixtures.ts";
+import type { CheckContext } from "../../stores/check-context.ts";
+import { withResultTimeout } from "../../stores/timing/result-timeout.ts";
 import { coreMust } from "../chapters.ts";
 import { hasHook } from "../conditions.ts";
 import { failStore } from "../fail-store.ts";

@@ -1,14 +1,14 @@
 /** CORE-060 to CORE-063: `get` and its format translations. */
 
 import { k8sJson, k8sYaml } from "@engenho/sdk";
-import { assertBytes, assertEqual, assertRejects } from "../../checkers/assertions.ts";
-import { assertKept } from "../../checkers/kept-fields.ts";
-import { applyNamed, applySamples, assertSamples } from "../../fixtures/apply-manifests.ts";
-import { fixturesOf } from "../../fixtures/fixtures.ts";
-import { keepsBytes } from "../../fixtures/kind-capabilities.ts";
-import type { CheckContext } from "../../runner/check-context.ts";
-import { scenario, writeEveryFormat } from "../../scenarios/index.ts";
-import { notApplicable } from "../../scenarios/not-applicable.ts";
+import { assertBytes, assertEqual, assertRejects } from "../../checks/assertions.ts";
+import { assertKept } from "../../checks/kept-fields.ts";
+import { applyNamed, applySamples, assertSamples } from "../../checks/fixtures/apply-manifests.ts";
+import { fixturesOf } from "../../checks/fixtures/fixtures.ts";
+import { keepsBytes } from "../../checks/fixtures/kind-capabilities.ts";
+import type { CheckContext } from "../../stores/check-context.ts";
+import { scenario, writeEveryFormat } from "../../checks/scenarios/index.ts";
+import { notApplicable } from "../../checks/scenarios/not-applicable.ts";
 import { anyOf } from "../applicability.ts";
 import { coreMust } from "../chapters.ts";
 import { acceptsAnything, hasOwnManifests } from "../conditions.ts";

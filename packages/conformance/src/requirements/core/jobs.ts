@@ -9,14 +9,14 @@ import {
   assertReference,
   assertRejects,
   show,
-} from "../../checkers/assertions.ts";
-import { Fixtures } from "../../fixtures/fixtures.ts";
+} from "../../checks/assertions.ts";
+import { Fixtures } from "../../checks/fixtures/fixtures.ts";
 import {
   keepsBytes,
   maxBodyBytesOf,
   acceptsClusterScope,
-} from "../../fixtures/kind-capabilities.ts";
-import type { CheckContext } from "../../runner/check-context.ts";
+} from "../../checks/fixtures/kind-capabilities.ts";
+import type { CheckContext } from "../../stores/check-context.ts";
 import { allOf, type Condition, condition } from "../applicability.ts";
 import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";

@@ -7,14 +7,9 @@ import {
   formatReference,
   type KindDomain,
 } from "@engenho/sdk";
-import {
-  assertEqual,
-  assertReference,
-  assertRejects,
-  rejection,
-} from "../../checkers/assertions.ts";
-import { verbCalls } from "../../checkers/verb-calls.ts";
-import { Fixtures, fixturesOf, type Manifest } from "../../fixtures/fixtures.ts";
+import { assertEqual, assertReference, assertRejects, rejection } from "../../checks/assertions.ts";
+import { verbCalls } from "../../checks/verb-calls.ts";
+import { Fixtures, fixturesOf, type Manifest } from "../../checks/fixtures/fixtures.ts";
 import {
   domainOf,
   formatsOf,
@@ -22,11 +17,11 @@ import {
   maxBodyBytesOf,
   namedKinds,
   acceptsName,
-} from "../../fixtures/kind-capabilities.ts";
-import { restores } from "../../fixtures/snapshot-capabilities.ts";
-import { snapshotEntry } from "../../fixtures/snapshot-entry.ts";
-import type { CheckContext } from "../../runner/check-context.ts";
-import { nextTurn } from "../../runner/timing/next-turn.ts";
+} from "../../checks/fixtures/kind-capabilities.ts";
+import { restores } from "../../checks/fixtures/snapshot-capabilities.ts";
+import { snapshotEntry } from "../../checks/fixtures/snapshot-entry.ts";
+import type { CheckContext } from "../../stores/check-context.ts";
+import { nextTurn } from "../../stores/timing/next-turn.ts";
 import { condition } from "../applicability.ts";
 import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";

@@ -3,12 +3,12 @@
  */
 
 import { encodeSnapshot } from "@engenho/sdk";
-import { assertEqual, assertResolves } from "../../checkers/assertions.ts";
-import { applyNamed } from "../../fixtures/apply-manifests.ts";
-import { fixturesOf } from "../../fixtures/fixtures.ts";
-import { restores } from "../../fixtures/snapshot-capabilities.ts";
-import { snapshotEntry } from "../../fixtures/snapshot-entry.ts";
-import type { CheckContext, Instance } from "../../runner/check-context.ts";
+import { assertEqual, assertResolves } from "../../checks/assertions.ts";
+import { applyNamed } from "../../checks/fixtures/apply-manifests.ts";
+import { fixturesOf } from "../../checks/fixtures/fixtures.ts";
+import { restores } from "../../checks/fixtures/snapshot-capabilities.ts";
+import { snapshotEntry } from "../../checks/fixtures/snapshot-entry.ts";
+import type { CheckContext, Instance } from "../../stores/check-context.ts";
 import {
   applySizeLadder,
   deleteNeighbours,
@@ -16,11 +16,11 @@ import {
   scenario,
   verifyStored,
   writeNextToHelperNames,
-} from "../../scenarios/index.ts";
+} from "../../checks/scenarios/index.ts";
 import { coreMust } from "../chapters.ts";
 import { outlivesHandle } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
-import { limitScenario } from "../../scenarios/checks.ts";
+import { limitScenario } from "../../checks/scenarios/checks.ts";
 
 export const layoutRequirements: readonly Requirement[] = [
   coreMust({

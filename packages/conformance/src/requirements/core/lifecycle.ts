@@ -7,16 +7,22 @@ import {
   assertRejects,
   assertResolves,
   rejection,
-} from "../../checkers/assertions.ts";
-import { assertVerbsReject, isRead, verbCalls } from "../../checkers/verb-calls.ts";
-import { applyNamed } from "../../fixtures/apply-manifests.ts";
-import { fixturesOf, type Manifest } from "../../fixtures/fixtures.ts";
-import { restores } from "../../fixtures/snapshot-capabilities.ts";
-import { snapshotEntry } from "../../fixtures/snapshot-entry.ts";
-import type { CheckContext, Instance } from "../../runner/check-context.ts";
-import { isQuickMode } from "../../runner/check-settings.ts";
-import { withResultTimeout } from "../../runner/timing/result-timeout.ts";
-import { optional, rewriteOne, scenario, verifyAll, watchAll } from "../../scenarios/index.ts";
+} from "../../checks/assertions.ts";
+import { assertVerbsReject, isRead, verbCalls } from "../../checks/verb-calls.ts";
+import { applyNamed } from "../../checks/fixtures/apply-manifests.ts";
+import { fixturesOf, type Manifest } from "../../checks/fixtures/fixtures.ts";
+import { restores } from "../../checks/fixtures/snapshot-capabilities.ts";
+import { snapshotEntry } from "../../checks/fixtures/snapshot-entry.ts";
+import type { CheckContext, Instance } from "../../stores/check-context.ts";
+import { isQuickMode } from "../../stores/check-settings.ts";
+import { withResultTimeout } from "../../stores/timing/result-timeout.ts";
+import {
+  optional,
+  rewriteOne,
+  scenario,
+  verifyAll,
+  watchAll,
+} from "../../checks/scenarios/index.ts";
 import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 

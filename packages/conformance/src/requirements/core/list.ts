@@ -18,7 +18,7 @@ import {
   verifyPositions,
   writeEveryFormat,
   writeRandomly,
-} from "../../scenarios/index.ts";
+} from "../../checks/scenarios/index.ts";
 import { anyOf } from "../applicability.ts";
 import { coreMust } from "../chapters.ts";
 import { acceptsAnything, declares, hasOwnManifests } from "../conditions.ts";

@@ -1,16 +1,16 @@
 /** CORE-120: an exclusive store whose handle loses its connection, and with it its lock. */
 
 import { type ApplyResult, BackendError, type StoreBackend, type WriteOptions } from "@engenho/sdk";
-import { assertEqual, fail, rejection } from "../../checkers/assertions.ts";
-import { isLocked, reopenAfterFault } from "../../checkers/outages.ts";
-import { fixturesOf } from "../../fixtures/fixtures.ts";
-import { aiming } from "../../fixtures/relay/relay.ts";
-import type { CheckContext, Instance } from "../../runner/check-context.ts";
-import { settleWithin } from "../../runner/timing/deadline.ts";
-import { withRecoveryTimeout } from "../../runner/timing/result-timeout.ts";
-import { throughRelay } from "../../scenarios/index.ts";
-import { notApplicable } from "../../scenarios/not-applicable.ts";
-import { wait } from "../../scenarios/pause.ts";
+import { assertEqual, fail, rejection } from "../../checks/assertions.ts";
+import { isLocked, reopenAfterFault } from "../../checks/outages.ts";
+import { fixturesOf } from "../../checks/fixtures/fixtures.ts";
+import { aiming } from "../../stores/relay/relay.ts";
+import type { CheckContext, Instance } from "../../stores/check-context.ts";
+import { settleWithin } from "../../stores/timing/deadline.ts";
+import { withRecoveryTimeout } from "../../stores/timing/result-timeout.ts";
+import { throughRelay } from "../../checks/scenarios/index.ts";
+import { notApplicable } from "../../checks/scenarios/not-applicable.ts";
+import { wait } from "../../checks/scenarios/pause.ts";
 import { allOf } from "../applicability.ts";
 import { coreMust } from "../chapters.ts";
 import { canDisconnect, declares, outlivesHandle } from "../conditions.ts";

@@ -2,14 +2,14 @@
 
 import { BackendError } from "@engenho/sdk";
 import type { ObjectStore } from "@engenho/sdk/object-store";
-import { assert, assertBytes, assertEqual, fail, show } from "../../checkers/assertions.ts";
-import { retryUntilRecovered } from "../../checkers/outages.ts";
-import type { CheckContext } from "../../runner/check-context.ts";
-import { isQuickMode } from "../../runner/check-settings.ts";
-import { noteProgress } from "../../runner/leaks/requirement-scope.ts";
-import { mapConcurrently } from "../../runner/map-concurrently.ts";
-import { notApplicable } from "../../scenarios/not-applicable.ts";
-import { Random } from "../../scenarios/random.ts";
+import { assert, assertBytes, assertEqual, fail, show } from "../../checks/assertions.ts";
+import { retryUntilRecovered } from "../../checks/outages.ts";
+import type { CheckContext } from "../../stores/check-context.ts";
+import { isQuickMode } from "../../stores/check-settings.ts";
+import { noteProgress } from "../../stores/leaks/requirement-scope.ts";
+import { mapConcurrently } from "../../checks/map-concurrently.ts";
+import { notApplicable } from "../../checks/scenarios/not-applicable.ts";
+import { Random } from "../../checks/scenarios/random.ts";
 import { coreMust } from "../chapters.ts";
 import { declares } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";

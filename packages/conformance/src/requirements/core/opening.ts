@@ -1,14 +1,14 @@
 /** CORE-026 and CORE-028: opens that fail, and closes that follow at once. */
 
 import type { StoreBackend } from "@engenho/sdk";
-import { assertRejects, rejection } from "../../checkers/assertions.ts";
-import { applyNamed } from "../../fixtures/apply-manifests.ts";
-import type { CheckContext } from "../../runner/check-context.ts";
-import { feedOf } from "../../runner/history/fault-judge.ts";
-import { hitLimit, resultTimeoutMs } from "../../runner/timing/result-timeout.ts";
-import { throughRelay } from "../../scenarios/index.ts";
-import { notApplicable } from "../../scenarios/not-applicable.ts";
-import { wait } from "../../scenarios/pause.ts";
+import { assertRejects, rejection } from "../../checks/assertions.ts";
+import { applyNamed } from "../../checks/fixtures/apply-manifests.ts";
+import type { CheckContext } from "../../stores/check-context.ts";
+import { feedOf } from "../../stores/history/fault-judge.ts";
+import { hitLimit, resultTimeoutMs } from "../../stores/timing/result-timeout.ts";
+import { throughRelay } from "../../checks/scenarios/index.ts";
+import { notApplicable } from "../../checks/scenarios/not-applicable.ts";
+import { wait } from "../../checks/scenarios/pause.ts";
 import { coreMust } from "../chapters.ts";
 import { declares, hasHook } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";

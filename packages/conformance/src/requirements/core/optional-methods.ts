@@ -9,12 +9,12 @@ import {
   fail,
   rejection,
   show,
-} from "../../checkers/assertions.ts";
-import { applyNamed } from "../../fixtures/apply-manifests.ts";
-import { fixturesOf } from "../../fixtures/fixtures.ts";
-import { domainOf } from "../../fixtures/kind-capabilities.ts";
-import { tooLargeManifest } from "../../fixtures/large-manifests.ts";
-import type { CheckContext } from "../../runner/check-context.ts";
+} from "../../checks/assertions.ts";
+import { applyNamed } from "../../checks/fixtures/apply-manifests.ts";
+import { fixturesOf } from "../../checks/fixtures/fixtures.ts";
+import { domainOf } from "../../checks/fixtures/kind-capabilities.ts";
+import { tooLargeManifest } from "../../checks/fixtures/large-manifests.ts";
+import type { CheckContext } from "../../stores/check-context.ts";
 import {
   applyAll,
   askWhatRestoreKeeps,
@@ -23,8 +23,8 @@ import {
   validateSnapshot,
   verifyAll,
   verifyStored,
-} from "../../scenarios/index.ts";
-import { notApplicable } from "../../scenarios/not-applicable.ts";
+} from "../../checks/scenarios/index.ts";
+import { notApplicable } from "../../checks/scenarios/not-applicable.ts";
 import { coreMust, coreShould } from "../chapters.ts";
 import { supportsRestore } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";

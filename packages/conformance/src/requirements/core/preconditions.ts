@@ -1,9 +1,9 @@
 /** CORE-044 to CORE-046, CORE-053 and CORE-054: conditional writes. */
 
 import { BackendError, type Revision } from "@engenho/sdk";
-import { fail, rejection } from "../../checkers/assertions.ts";
-import { fixturesOf } from "../../fixtures/fixtures.ts";
-import type { CheckContext } from "../../runner/check-context.ts";
+import { fail, rejection } from "../../checks/assertions.ts";
+import { fixturesOf } from "../../checks/fixtures/fixtures.ts";
+import type { CheckContext } from "../../stores/check-context.ts";
 import {
   applyAll,
   incrementCounter,
@@ -12,7 +12,7 @@ import {
   repeat,
   scenario,
   tryPreconditions,
-} from "../../scenarios/index.ts";
+} from "../../checks/scenarios/index.ts";
 import { coreMust } from "../chapters.ts";
 import { supportsPreconditions } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";

@@ -1,18 +1,18 @@
 /** CORE-030 to CORE-037: references. */
 
 import fc from "fast-check";
-import { assertEqual, assertReference, assertRejects, fail } from "../../checkers/assertions.ts";
-import { referenceCalls } from "../../checkers/verb-calls.ts";
-import { fixturesOf } from "../../fixtures/fixtures.ts";
-import { invalidFields, weirdNames } from "../../fixtures/weird-names.ts";
-import type { CheckContext } from "../../runner/check-context.ts";
+import { assertEqual, assertReference, assertRejects, fail } from "../../checks/assertions.ts";
+import { referenceCalls } from "../../checks/verb-calls.ts";
+import { fixturesOf } from "../../checks/fixtures/fixtures.ts";
+import { invalidFields, weirdNames } from "../../checks/fixtures/weird-names.ts";
+import type { CheckContext } from "../../stores/check-context.ts";
 import {
   applyOrDelete,
   applySimilarReferences,
   deletePrefixNames,
   scenario,
-} from "../../scenarios/index.ts";
-import { unique } from "../../scenarios/references.ts";
+} from "../../checks/scenarios/index.ts";
+import { unique } from "../../checks/scenarios/references.ts";
 import { anyOf } from "../applicability.ts";
 import { coreMust } from "../chapters.ts";
 import { acceptsAnything, hasOwnManifests } from "../conditions.ts";

@@ -3,10 +3,10 @@
  */
 
 import { BackendError, type StoreBackend } from "@engenho/sdk";
-import { assertBytes, assertEqual, fail, rejection, show } from "../../checkers/assertions.ts";
-import { fixturesOf } from "../../fixtures/fixtures.ts";
-import { keepsBytes } from "../../fixtures/kind-capabilities.ts";
-import type { CheckContext } from "../../runner/check-context.ts";
+import { assertBytes, assertEqual, fail, rejection, show } from "../../checks/assertions.ts";
+import { fixturesOf } from "../../checks/fixtures/fixtures.ts";
+import { keepsBytes } from "../../checks/fixtures/kind-capabilities.ts";
+import type { CheckContext } from "../../stores/check-context.ts";
 import {
   floodExternally,
   openHandleDuringWrites,
@@ -15,7 +15,7 @@ import {
   scenarioNeeding,
   watchAll,
   writeThroughAllHandles,
-} from "../../scenarios/index.ts";
+} from "../../checks/scenarios/index.ts";
 import { allOf, anyOf, condition } from "../applicability.ts";
 import { coreMust } from "../chapters.ts";
 import { declares, hasHook, isDurable } from "../conditions.ts";

@@ -1,13 +1,13 @@
 /** CORE-009 and CORE-110 to CORE-113: every verb in every state of a healthy store. */
 
 import type { StoreBackend } from "@engenho/sdk";
-import { assert, assertBytes, assertEqual, rejection } from "../../checkers/assertions.ts";
-import { assertVerbsReject } from "../../checkers/verb-calls.ts";
-import { recordWatch } from "../../checkers/watch-recorder.ts";
-import { applyNamed, assertSamples } from "../../fixtures/apply-manifests.ts";
-import { fixturesOf } from "../../fixtures/fixtures.ts";
-import { keepsBytes } from "../../fixtures/kind-capabilities.ts";
-import type { CheckContext } from "../../runner/check-context.ts";
+import { assert, assertBytes, assertEqual, rejection } from "../../checks/assertions.ts";
+import { assertVerbsReject } from "../../checks/verb-calls.ts";
+import { recordWatch } from "../../checks/watch-recorder.ts";
+import { applyNamed, assertSamples } from "../../checks/fixtures/apply-manifests.ts";
+import { fixturesOf } from "../../checks/fixtures/fixtures.ts";
+import { keepsBytes } from "../../checks/fixtures/kind-capabilities.ts";
+import type { CheckContext } from "../../stores/check-context.ts";
 import {
   applyAll,
   applyRandom,
@@ -26,7 +26,7 @@ import {
   takeSnapshot,
   verifyAllHandles,
   watchAll,
-} from "../../scenarios/index.ts";
+} from "../../checks/scenarios/index.ts";
 import { anyOf } from "../applicability.ts";
 import { coreMust } from "../chapters.ts";
 import { declares } from "../conditions.ts";

@@ -1,7 +1,7 @@
 /** One manifest in JSON and in YAML, full of values that careless translations lose. */
 
 import { type FormatAdapter, k8sJson, type ManifestValue, type ResourceRef } from "@engenho/sdk";
-import { assertEqual } from "../../checkers/assertions.ts";
+import { assertEqual } from "../../checks/assertions.ts";
 
 /** The reference of both manifests. */
 export const trickyReference: ResourceRef = {

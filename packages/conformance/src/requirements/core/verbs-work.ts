@@ -1,10 +1,10 @@
 /** A smoke test of every verb that a backend supports. */
 
 import type { StoreBackend } from "@engenho/sdk";
-import { assert, assertEqual, assertRejects, assertResolves } from "../../checkers/assertions.ts";
-import { recordWatch } from "../../checkers/watch-recorder.ts";
-import { fixturesOf } from "../../fixtures/fixtures.ts";
-import { doesBoth, snapshots } from "../../fixtures/snapshot-capabilities.ts";
+import { assert, assertEqual, assertRejects, assertResolves } from "../../checks/assertions.ts";
+import { recordWatch } from "../../checks/watch-recorder.ts";
+import { fixturesOf } from "../../checks/fixtures/fixtures.ts";
+import { doesBoth, snapshots } from "../../checks/fixtures/snapshot-capabilities.ts";
 
 /** Writes, reads and removes one resource, and fails unless each verb has the expected effect. */
 export async function assertVerbsWork(backend: StoreBackend, when: string): Promise<void> {

@@ -8,7 +8,7 @@ import {
   reopenAndVerify,
   rewriteOne,
   scenarioNeeding,
-} from "../../scenarios/index.ts";
+} from "../../checks/scenarios/index.ts";
 import { durabilityMust } from "../chapters.ts";
 import { hasHook } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";

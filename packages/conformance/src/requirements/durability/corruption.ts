@@ -1,9 +1,9 @@
 /** Durability requirements about corrupt resources and their repair. */
 
-import { assertRejects } from "../../checkers/assertions.ts";
-import { applyNamed } from "../../fixtures/apply-manifests.ts";
-import type { CheckContext } from "../../runner/check-context.ts";
-import type { Damage } from "../../runner/subject/subject.ts";
+import { assertRejects } from "../../checks/assertions.ts";
+import { applyNamed } from "../../checks/fixtures/apply-manifests.ts";
+import type { CheckContext } from "../../stores/check-context.ts";
+import type { Damage } from "../../subject/subject.ts";
 import {
   applyAll,
   applyRandom,
@@ -13,7 +13,7 @@ import {
   listCorrupt,
   listOtherScopes,
   scenarioNeeding,
-} from "../../scenarios/index.ts";
+} from "../../checks/scenarios/index.ts";
 import { type Condition, condition } from "../applicability.ts";
 import { durabilityMust } from "../chapters.ts";
 import { isDurable, supportsPreconditions, supportsRestore } from "../conditions.ts";

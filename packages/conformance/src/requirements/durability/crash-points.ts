@@ -3,10 +3,10 @@
  * at event loop turns.
  */
 
-import { assert, assertResolves } from "../../checkers/assertions.ts";
-import type { CheckContext, Instance, StepListener } from "../../runner/check-context.ts";
-import { settleWithin } from "../../runner/timing/deadline.ts";
-import { nextTurn } from "../../runner/timing/next-turn.ts";
+import { assert, assertResolves } from "../../checks/assertions.ts";
+import type { CheckContext, Instance, StepListener } from "../../stores/check-context.ts";
+import { settleWithin } from "../../stores/timing/deadline.ts";
+import { nextTurn } from "../../stores/timing/next-turn.ts";
 
 /** The subject hook that takes the crash image. */
 export type CrashHook = "crash" | "cutPower";

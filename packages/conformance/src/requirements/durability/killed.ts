@@ -2,12 +2,12 @@
 
 import fc from "fast-check";
 import type { StoreBackend } from "@engenho/sdk";
-import { assertResolves } from "../../checkers/assertions.ts";
-import { fixturesOf } from "../../fixtures/fixtures.ts";
-import type { CheckContext, Instance } from "../../runner/check-context.ts";
-import { isQuickMode } from "../../runner/check-settings.ts";
-import type { Script, ScriptCall } from "../../runner/kill/script.ts";
-import { plural } from "../../scenarios/plural.ts";
+import { assertResolves } from "../../checks/assertions.ts";
+import { fixturesOf } from "../../checks/fixtures/fixtures.ts";
+import type { CheckContext, Instance } from "../../stores/check-context.ts";
+import { isQuickMode } from "../../stores/check-settings.ts";
+import type { Script, ScriptCall } from "../../stores/kill/script.ts";
+import { plural } from "../../checks/scenarios/plural.ts";
 import { durabilityMust } from "../chapters.ts";
 import { assertVerbsWork } from "../core/verbs-work.ts";
 import type { Requirement } from "../requirement.ts";

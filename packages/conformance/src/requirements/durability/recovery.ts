@@ -1,12 +1,12 @@
 /** Durability requirements about crashes while a store is being created or recovered. */
 
-import { assertResolves } from "../../checkers/assertions.ts";
-import { restores } from "../../fixtures/snapshot-capabilities.ts";
-import type { CheckContext, Instance } from "../../runner/check-context.ts";
-import { isQuickMode } from "../../runner/check-settings.ts";
-import { crashThenWrite, scenarioNeeding } from "../../scenarios/index.ts";
-import { notApplicable } from "../../scenarios/not-applicable.ts";
-import { awaitedLater } from "../../scenarios/pause.ts";
+import { assertResolves } from "../../checks/assertions.ts";
+import { restores } from "../../checks/fixtures/snapshot-capabilities.ts";
+import type { CheckContext, Instance } from "../../stores/check-context.ts";
+import { isQuickMode } from "../../stores/check-settings.ts";
+import { crashThenWrite, scenarioNeeding } from "../../checks/scenarios/index.ts";
+import { notApplicable } from "../../checks/scenarios/not-applicable.ts";
+import { awaitedLater } from "../../checks/scenarios/pause.ts";
 import { type Condition, condition } from "../applicability.ts";
 import { durabilityMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";

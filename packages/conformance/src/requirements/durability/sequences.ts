@@ -4,14 +4,14 @@
  */
 
 import type { Capabilities } from "@engenho/sdk";
-import { fixturesOf } from "../../fixtures/fixtures.ts";
-import { maxBodyBytesOf } from "../../fixtures/kind-capabilities.ts";
-import { longestValue } from "../../fixtures/large-manifests.ts";
-import { restores } from "../../fixtures/snapshot-capabilities.ts";
-import type { CheckContext } from "../../runner/check-context.ts";
-import { isQuickMode } from "../../runner/check-settings.ts";
-import { mapConcurrently } from "../../runner/map-concurrently.ts";
-import { splittable } from "../../runner/splittable.ts";
+import { fixturesOf } from "../../checks/fixtures/fixtures.ts";
+import { maxBodyBytesOf } from "../../checks/fixtures/kind-capabilities.ts";
+import { longestValue } from "../../checks/fixtures/large-manifests.ts";
+import { restores } from "../../checks/fixtures/snapshot-capabilities.ts";
+import type { CheckContext } from "../../stores/check-context.ts";
+import { isQuickMode } from "../../stores/check-settings.ts";
+import { mapConcurrently } from "../../checks/map-concurrently.ts";
+import { splittable } from "../../checks/splittable.ts";
 import {
   applyMany,
   crashAndRecover,
@@ -23,7 +23,7 @@ import {
   rewriteOne,
   saveListCursors,
   scenarioNeeding,
-} from "../../scenarios/index.ts";
+} from "../../checks/scenarios/index.ts";
 import { anyOf, condition } from "../applicability.ts";
 import { durabilityMust } from "../chapters.ts";
 import { declares, supportsRestore, supportsWatch } from "../conditions.ts";
@@ -45,7 +45,7 @@ import {
   stateOf,
   type Write,
 } from "./store-state.ts";
-import { withOwnStores } from "../../runner/own-stores.ts";
+import { withOwnStores } from "../../checks/own-stores.ts";
 
 /** A store, and as many of its crash images as may be open at once under a limit. */
 const handles = 8;

@@ -5,12 +5,12 @@
  */
 
 import { BackendError, encodeSnapshot, type Resource, type StoreBackend } from "@engenho/sdk";
-import { assertEqual, assertResolves, fail, rejection } from "../../checkers/assertions.ts";
-import { assertKept } from "../../checkers/kept-fields.ts";
-import { fixturesOf, type Manifest } from "../../fixtures/fixtures.ts";
-import { snapshotEntry } from "../../fixtures/snapshot-entry.ts";
-import type { Instance } from "../../runner/check-context.ts";
-import { blaming, treatAsResult } from "../../runner/history/suspects.ts";
+import { assertEqual, assertResolves, fail, rejection } from "../../checks/assertions.ts";
+import { assertKept } from "../../checks/kept-fields.ts";
+import { fixturesOf, type Manifest } from "../../checks/fixtures/fixtures.ts";
+import { snapshotEntry } from "../../checks/fixtures/snapshot-entry.ts";
+import type { Instance } from "../../stores/check-context.ts";
+import { blaming, treatAsResult } from "../../stores/history/suspects.ts";
 
 /** The value of each existing resource, by name. */
 export type State = ReadonlyMap<string, string>;

@@ -38,8 +38,8 @@ import {
   verifyAll,
   watchAll,
   writeRandomly,
-} from "../../scenarios/index.ts";
-import { paces } from "../../scenarios/pause.ts";
+} from "../../checks/scenarios/index.ts";
+import { paces } from "../../checks/scenarios/pause.ts";
 import { durabilityMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 

@@ -9,7 +9,7 @@ import {
   silenceConnections,
   throughRelay,
   watchAll,
-} from "../../scenarios/index.ts";
+} from "../../checks/scenarios/index.ts";
 import { allOf } from "../applicability.ts";
 import { externalMust, externalShould } from "../chapters.ts";
 import { canDisconnect, hasHook, supportsWatch } from "../conditions.ts";

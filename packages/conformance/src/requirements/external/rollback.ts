@@ -1,21 +1,21 @@
 /** EXT-018 and EXT-021: the system goes back to an earlier state under an open handle. */
 
 import { BackendError, type StoreBackend } from "@engenho/sdk";
-import { fail, rejection } from "../../checkers/assertions.ts";
-import { applyNamed } from "../../fixtures/apply-manifests.ts";
-import { fixturesOf } from "../../fixtures/fixtures.ts";
-import type { CheckContext, Instance } from "../../runner/check-context.ts";
-import { formatDuration, settleWithin, timedOut } from "../../runner/timing/deadline.ts";
-import { errorLine } from "../../runner/results/error-line.ts";
-import { noteProgress } from "../../runner/leaks/requirement-scope.ts";
+import { fail, rejection } from "../../checks/assertions.ts";
+import { applyNamed } from "../../checks/fixtures/apply-manifests.ts";
+import { fixturesOf } from "../../checks/fixtures/fixtures.ts";
+import type { CheckContext, Instance } from "../../stores/check-context.ts";
+import { formatDuration, settleWithin, timedOut } from "../../stores/timing/deadline.ts";
+import { errorLine } from "../../subject/error-line.ts";
+import { noteProgress } from "../../stores/leaks/requirement-scope.ts";
 import {
   hitLimit,
   recoveryTimeoutMs,
   resultTimeoutMs,
-} from "../../runner/timing/result-timeout.ts";
-import { throughRelay } from "../../scenarios/index.ts";
-import { notApplicable } from "../../scenarios/not-applicable.ts";
-import { wait } from "../../scenarios/pause.ts";
+} from "../../stores/timing/result-timeout.ts";
+import { throughRelay } from "../../checks/scenarios/index.ts";
+import { notApplicable } from "../../checks/scenarios/not-applicable.ts";
+import { wait } from "../../checks/scenarios/pause.ts";
 import { allOf } from "../applicability.ts";
 import { externalMust, externalShould } from "../chapters.ts";
 import { canDisconnect, declares, hasHook } from "../conditions.ts";

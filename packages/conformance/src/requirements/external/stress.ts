@@ -36,8 +36,8 @@ import {
   writeExternally,
   writeRandomly,
   writeThroughAllHandles,
-} from "../../scenarios/index.ts";
-import { paces } from "../../scenarios/pause.ts";
+} from "../../checks/scenarios/index.ts";
+import { paces } from "../../checks/scenarios/pause.ts";
 import { externalMust } from "../chapters.ts";
 import { canDisconnect } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";

@@ -30,7 +30,7 @@ import {
   writeExternally,
   writeExternallyUnseen,
   writeWithStaleRevision,
-} from "../../scenarios/index.ts";
+} from "../../checks/scenarios/index.ts";
 import { allOf } from "../applicability.ts";
 import { externalMust } from "../chapters.ts";
 import {

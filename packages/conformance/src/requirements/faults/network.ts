@@ -1,9 +1,9 @@
 /** Requirements about calls that a network fault hits. */
 
-import { restores, snapshots } from "../../fixtures/snapshot-capabilities.ts";
-import type { CheckContext } from "../../runner/check-context.ts";
-import { isQuickMode } from "../../runner/check-settings.ts";
-import { withOwnStores } from "../../runner/own-stores.ts";
+import { restores, snapshots } from "../../checks/fixtures/snapshot-capabilities.ts";
+import type { CheckContext } from "../../stores/check-context.ts";
+import { isQuickMode } from "../../stores/check-settings.ts";
+import { withOwnStores } from "../../checks/own-stores.ts";
 import {
   type Call,
   catchUp,
@@ -17,10 +17,10 @@ import {
   restore,
   startWatch,
   takeSnapshot,
-} from "../../sweep/calls.ts";
-import { lostReply, lostRequest, receivesData } from "../../sweep/plan.ts";
-import { type LongFault, sweep, sweepSideBySide } from "../../sweep/sweep.ts";
-import type { Disturbance } from "../../sweep/trial.ts";
+} from "../../checks/sweep/calls.ts";
+import { lostReply, lostRequest, receivesData } from "../../checks/sweep/plan.ts";
+import { type LongFault, sweep, sweepSideBySide } from "../../checks/sweep/sweep.ts";
+import type { Disturbance } from "../../checks/sweep/trial.ts";
 import { allOf, type Condition } from "../applicability.ts";
 import { concurrencyMust, concurrencyShould, coreMust, externalMust } from "../chapters.ts";
 import { canDisconnect, declares, hasHook, outlivesHandle } from "../conditions.ts";

@@ -1,17 +1,17 @@
 /** Requirements about a handle that has been through many faults, or a restart of its server. */
 
-import { rejection } from "../../checkers/assertions.ts";
-import { snapshots } from "../../fixtures/snapshot-capabilities.ts";
-import type { CheckContext } from "../../runner/check-context.ts";
-import { isQuickMode } from "../../runner/check-settings.ts";
-import { withOwnStores } from "../../runner/own-stores.ts";
-import { InconclusiveSignal } from "../../runner/results/skip-signal.ts";
-import { LimitError } from "../../runner/timing/result-timeout.ts";
-import { awaitedLater, wait } from "../../scenarios/pause.ts";
-import { catchUp, repeatsWrites, replace } from "../../sweep/calls.ts";
-import { inLanes } from "../../sweep/lanes.ts";
-import { type Wear, wearOut } from "../../sweep/sweep.ts";
-import type { TrackedStore } from "../../sweep/tracked-store.ts";
+import { rejection } from "../../checks/assertions.ts";
+import { snapshots } from "../../checks/fixtures/snapshot-capabilities.ts";
+import type { CheckContext } from "../../stores/check-context.ts";
+import { isQuickMode } from "../../stores/check-settings.ts";
+import { withOwnStores } from "../../checks/own-stores.ts";
+import { InconclusiveSignal } from "../../stores/skip-signal.ts";
+import { LimitError } from "../../stores/timing/result-timeout.ts";
+import { awaitedLater, wait } from "../../checks/scenarios/pause.ts";
+import { catchUp, repeatsWrites, replace } from "../../checks/sweep/calls.ts";
+import { inLanes } from "../../checks/sweep/lanes.ts";
+import { type Wear, wearOut } from "../../checks/sweep/sweep.ts";
+import type { TrackedStore } from "../../checks/sweep/tracked-store.ts";
 import { allOf } from "../applicability.ts";
 import { coreMust } from "../chapters.ts";
 import { canDisconnect, hasHook, outlivesHandle } from "../conditions.ts";

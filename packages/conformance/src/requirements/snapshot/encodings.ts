@@ -1,11 +1,15 @@
 /** SNAP-007: the CBOR encodings that a restore must accept. */
 
 import { formatReference, type ResourceRef } from "@engenho/sdk";
-import { assert, assertBytes, assertEqual } from "../../checkers/assertions.ts";
-import { CborEncoder } from "../../fixtures/cbor-encodings.ts";
-import { fixturesOf, type Manifest } from "../../fixtures/fixtures.ts";
-import { formatsOf, keepsBytes, acceptsClusterScope } from "../../fixtures/kind-capabilities.ts";
-import type { CheckContext } from "../../runner/check-context.ts";
+import { assert, assertBytes, assertEqual } from "../../checks/assertions.ts";
+import { CborEncoder } from "../../checks/fixtures/cbor-encodings.ts";
+import { fixturesOf, type Manifest } from "../../checks/fixtures/fixtures.ts";
+import {
+  formatsOf,
+  keepsBytes,
+  acceptsClusterScope,
+} from "../../checks/fixtures/kind-capabilities.ts";
+import type { CheckContext } from "../../stores/check-context.ts";
 import { snapshotMust } from "../chapters.ts";
 import { supportsRestore } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";

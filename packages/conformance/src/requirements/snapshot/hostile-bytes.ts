@@ -3,7 +3,7 @@
  */
 
 import type { ResourceRef } from "@engenho/sdk";
-import { CborEncoder, concat } from "../../fixtures/cbor-encodings.ts";
+import { CborEncoder, concat } from "../../checks/fixtures/cbor-encodings.ts";
 
 /** The nesting depth, far beyond what a recursive decoder's stack allows. */
 const depth = 100_000;

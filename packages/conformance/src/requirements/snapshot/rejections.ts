@@ -8,12 +8,16 @@ import {
   type SnapshotEntry,
   type StoreBackend,
 } from "@engenho/sdk";
-import { CborEncoder, concat } from "../../fixtures/cbor-encodings.ts";
-import { Fixtures, fixturesOf, nativeManifest } from "../../fixtures/fixtures.ts";
-import { maxBodyBytesOf, acceptsClusterScope } from "../../fixtures/kind-capabilities.ts";
-import { largestTriedBody, limitedKinds, sizeLimitOf } from "../../fixtures/large-manifests.ts";
-import { snapshotEntry } from "../../fixtures/snapshot-entry.ts";
-import type { CheckContext } from "../../runner/check-context.ts";
+import { CborEncoder, concat } from "../../checks/fixtures/cbor-encodings.ts";
+import { Fixtures, fixturesOf, nativeManifest } from "../../checks/fixtures/fixtures.ts";
+import { maxBodyBytesOf, acceptsClusterScope } from "../../checks/fixtures/kind-capabilities.ts";
+import {
+  largestTriedBody,
+  limitedKinds,
+  sizeLimitOf,
+} from "../../checks/fixtures/large-manifests.ts";
+import { snapshotEntry } from "../../checks/fixtures/snapshot-entry.ts";
+import type { CheckContext } from "../../stores/check-context.ts";
 import {
   applyMany,
   forbidResets,
@@ -22,7 +26,7 @@ import {
   restoreInvalid,
   scenario,
   watchAll,
-} from "../../scenarios/index.ts";
+} from "../../checks/scenarios/index.ts";
 import { allOf, condition } from "../applicability.ts";
 import { snapshotMust } from "../chapters.ts";
 import { supportsRestore } from "../conditions.ts";

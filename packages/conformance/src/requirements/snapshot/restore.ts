@@ -2,10 +2,10 @@
  * Snapshot requirements about a snapshot's contents, the effect of a restore, and concurrent calls.
  */
 
-import { applySamples, assertSamples } from "../../fixtures/apply-manifests.ts";
-import { Fixtures } from "../../fixtures/fixtures.ts";
-import type { CheckContext } from "../../runner/check-context.ts";
-import { isQuickMode } from "../../runner/check-settings.ts";
+import { applySamples, assertSamples } from "../../checks/fixtures/apply-manifests.ts";
+import { Fixtures } from "../../checks/fixtures/fixtures.ts";
+import type { CheckContext } from "../../stores/check-context.ts";
+import { isQuickMode } from "../../stores/check-settings.ts";
 import {
   applyAll,
   applyOtherEncodings,
@@ -30,8 +30,8 @@ import {
   writeDuringRestore,
   writeEveryFormat,
   writeRandomly,
-} from "../../scenarios/index.ts";
-import { paces } from "../../scenarios/pause.ts";
+} from "../../checks/scenarios/index.ts";
+import { paces } from "../../checks/scenarios/pause.ts";
 import { allOf, anyOf, condition } from "../applicability.ts";
 import { snapshotMust } from "../chapters.ts";
 import {

@@ -31,8 +31,8 @@ import {
   watchAll,
   writeDuringRestore,
   writeRandomly,
-} from "../../scenarios/index.ts";
-import { paces } from "../../scenarios/pause.ts";
+} from "../../checks/scenarios/index.ts";
+import { paces } from "../../checks/scenarios/pause.ts";
 import { snapshotMust } from "../chapters.ts";
 import { supportsRestore } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";

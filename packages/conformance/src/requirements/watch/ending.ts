@@ -1,11 +1,11 @@
 /** Watch requirements about how a watch ends. */
 
 import type { StoreBackend, WatchEvent, WatchOptions } from "@engenho/sdk";
-import { assertEqual, assertRejects, fail } from "../../checkers/assertions.ts";
-import { recordWatch, type WatchRecorder } from "../../checkers/watch-recorder.ts";
-import { applyNamed } from "../../fixtures/apply-manifests.ts";
-import { fixturesOf } from "../../fixtures/fixtures.ts";
-import type { CheckContext } from "../../runner/check-context.ts";
+import { assertEqual, assertRejects, fail } from "../../checks/assertions.ts";
+import { recordWatch, type WatchRecorder } from "../../checks/watch-recorder.ts";
+import { applyNamed } from "../../checks/fixtures/apply-manifests.ts";
+import { fixturesOf } from "../../checks/fixtures/fixtures.ts";
+import type { CheckContext } from "../../stores/check-context.ts";
 import { watchMust } from "../chapters.ts";
 import { hasHook } from "../conditions.ts";
 import { failStore } from "../fail-store.ts";

@@ -3,7 +3,7 @@
  * resets.
  */
 
-import { Fixtures } from "../../fixtures/fixtures.ts";
+import { Fixtures } from "../../checks/fixtures/fixtures.ts";
 import {
   applyAll,
   applyMany,
@@ -45,7 +45,7 @@ import {
   writeRandomly,
   writeSameNameEverywhere,
   writeWithoutWaiting,
-} from "../../scenarios/index.ts";
+} from "../../checks/scenarios/index.ts";
 import { allOf, condition } from "../applicability.ts";
 import { watchMust } from "../chapters.ts";
 import {

@@ -3,7 +3,7 @@
  * 128, 1,024 and 2,048.
  */
 
-import { isQuickMode } from "../../runner/check-settings.ts";
+import { isQuickMode } from "../../stores/check-settings.ts";
 import {
   applyAll,
   applyMany,
@@ -38,7 +38,7 @@ import {
   watchAll,
   writeRandomly,
   writeWithoutWaiting,
-} from "../../scenarios/index.ts";
+} from "../../checks/scenarios/index.ts";
 import { watchMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 

@@ -4,7 +4,7 @@
  * the checker.
  */
 
-import type { Operation } from "../../../src/checkers/linearizability/operation.ts";
+import type { Operation } from "../../../src/checks/linearizability/operation.ts";
 
 interface Present {
   readonly body: string;

@@ -1,7 +1,7 @@
 /** Checkers with one bug each. Each alters the input or the verdict of the real checker. */
 
-import { checkLinearizability } from "../../../src/checkers/linearizability/check-linearizability.ts";
-import type { Operation } from "../../../src/checkers/linearizability/operation.ts";
+import { checkLinearizability } from "../../../src/checks/linearizability/check-linearizability.ts";
+import type { Operation } from "../../../src/checks/linearizability/operation.ts";
 
 /** Returns whether a history is linearizable. */
 export type Checker = (history: readonly Operation[]) => "ok" | "illegal" | "unknown";

@@ -1,6 +1,6 @@
 /** Explicit example histories, linearizable and not. */
 
-import type { Operation } from "../../../src/checkers/linearizability/operation.ts";
+import type { Operation } from "../../../src/checks/linearizability/operation.ts";
 import {
   apply,
   conflict,

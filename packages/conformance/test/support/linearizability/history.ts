@@ -4,7 +4,7 @@ import type {
   Operation,
   OperationInput,
   OperationResult,
-} from "../../../src/checkers/linearizability/operation.ts";
+} from "../../../src/checks/linearizability/operation.ts";
 
 /** One operation of the resource `a`; `from` and `to` are its call and return. */
 export function did(

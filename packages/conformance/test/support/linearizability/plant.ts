@@ -1,6 +1,6 @@
 /** Plants violations that are illegal by construction. The histories must have unique bodies. */
 
-import type { Operation } from "../../../src/checkers/linearizability/operation.ts";
+import type { Operation } from "../../../src/checks/linearizability/operation.ts";
 import type { Random } from "./random.ts";
 
 /** Makes a legal history illegal; undefined if it has no place for this violation. */

@@ -4,7 +4,7 @@ import type {
   Operation,
   OperationInput,
   OperationResult,
-} from "../../../src/checkers/linearizability/operation.ts";
+} from "../../../src/checks/linearizability/operation.ts";
 import type { Random } from "./random.ts";
 
 /** The parameters of a simulation. */

@@ -12,7 +12,7 @@ import {
   type WatchEvent,
   wrapBackend,
 } from "@engenho/sdk";
-import { nextTurn } from "../../../src/runner/timing/next-turn.ts";
+import { nextTurn } from "../../../src/stores/timing/next-turn.ts";
 
 type ChangeEvent = Extract<WatchEvent, { readonly resource: Resource }>;
 

@@ -1,12 +1,12 @@
 /** Plants violations in a correct watch. */
 
-import type { Operation } from "../../../src/checkers/linearizability/operation.ts";
+import type { Operation } from "../../../src/checks/linearizability/operation.ts";
 import type {
   ObservedChange,
   ObservedEvent,
   ObservedWatch,
-} from "../../../src/checkers/watches/observed-watch.ts";
-import type { WatchRule } from "../../../src/checkers/watches/watch-violation.ts";
+} from "../../../src/checks/watches/observed-watch.ts";
+import type { WatchRule } from "../../../src/checks/watches/watch-violation.ts";
 import type { Random } from "../linearizability/random.ts";
 import type { Watched } from "./simulate-watches.ts";
 

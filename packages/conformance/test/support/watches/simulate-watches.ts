@@ -3,12 +3,12 @@
  * events.
  */
 
-import type { Operation } from "../../../src/checkers/linearizability/operation.ts";
+import type { Operation } from "../../../src/checks/linearizability/operation.ts";
 import type {
   ObservedEvent,
   ObservedWatch,
   ShownResource,
-} from "../../../src/checkers/watches/observed-watch.ts";
+} from "../../../src/checks/watches/observed-watch.ts";
 import type { Random } from "../linearizability/random.ts";
 import { simulate, type SimulatedChange } from "../linearizability/simulate.ts";
 

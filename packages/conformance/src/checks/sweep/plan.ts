@@ -1,0 +1,127 @@
+/** Chooses the trials of a sweep: all combinations, or a sample that depends on the seed. */
+
+import type { Arrival, Direction, Ending, Fault } from "../../stores/relay/fault.ts";
+import type { Random } from "../scenarios/random.ts";
+import { type Call, replace, type Size } from "./calls.ts";
+import type { Disturbance, Meanwhile, MessageCounts, Trial } from "./trial.ts";
+
+/** How much a sweep tries. `disconnect` is all that a subject without an endpoint allows. */
+export type Extent = "disconnect" | "quick" | "default" | "full";
+
+const directions: readonly Direction[] = ["request", "reply"];
+const parts: readonly Arrival[] = ["half", "some records", "all but the end"];
+const endings: readonly Ending[] = ["cut", "cut client", "cut server", "hold"];
+
+/** A call with more messages repeats itself, as when it reads one object after another. */
+const mostMessages: Readonly<Record<Extent, number>> = {
+  disconnect: Infinity,
+  quick: 4,
+  default: 16,
+  full: 32,
+};
+
+const quickFaults = 3;
+
+export const lostRequest: Disturbance = {
+  direction: "request",
+  arrives: "nothing",
+  ending: "cut",
+  meanwhile: "nothing",
+};
+
+export const lostReply: Disturbance = { ...lostRequest, direction: "reply" };
+
+export interface PlanOptions {
+  readonly call: Call;
+  readonly size: Size;
+  readonly extent: Extent;
+  readonly messages: MessageCounts;
+  /** Whether the call only repeats writes that are swept by themselves. Default: false. */
+  readonly isRepetition?: boolean;
+  readonly random: Random;
+}
+
+export function planTrials(options: PlanOptions): Trial[] {
+  const { call, size, extent, messages, isRepetition = false, random } = options;
+  const limit = mostMessages[isRepetition && extent === "default" ? "quick" : extent];
+  const aim = (disturbance: Disturbance, most: number): Trial[] =>
+    someMessages(messages[disturbance.direction], most, random).map((message) => ({
+      ...disturbance,
+      call,
+      size,
+      message,
+    }));
+  const atEachMessage = (disturbances: readonly Disturbance[]): Trial[] =>
+    disturbances.flatMap((each) => aim(each, limit));
+  const atOneMessage = (faults: readonly Fault[]): Trial[] =>
+    faults.flatMap((fault) => aim(random.pick(disturbancesOf(call, fault)), 1));
+
+  if (extent === "disconnect") return atEachMessage([lostReply]);
+  const faults = everyFault(random);
+  if (extent === "quick") {
+    const some = random.some(faults, quickFaults);
+    // To a call that only reads, a lost reply looks like a lost request.
+    const reply: Disturbance = receivesData(call) ? { ...lostReply, arrives: "half" } : lostReply;
+    return [...atEachMessage([lostRequest, reply]), ...atOneMessage(some)];
+  }
+  const likely = atEachMessage(likeliest(call, size));
+  if (extent === "full")
+    return [...likely, ...atEachMessage(faults.flatMap((fault) => disturbancesOf(call, fault)))];
+  return size === "small" ? [...likely, ...atOneMessage(faults)] : likely;
+}
+
+/** Up to `most` of the numbers below `count`, in ascending order. */
+export function someMessages(count: number, most: number, random: Random): number[] {
+  const all = Array.from({ length: count }, (_, index) => index);
+  return random.some(all, most).toSorted((a, b) => a - b);
+}
+
+export function receivesData({ type }: Call): boolean {
+  return type === "open" || type === "read";
+}
+
+function everyFault(random: Random): Fault[] {
+  return directions.flatMap((direction) =>
+    endings.flatMap((ending) => {
+      const arrivals: readonly Arrival[] = ["nothing", random.pick(parts), "everything"];
+      return arrivals.map((arrives) => ({ direction, arrives, ending }));
+    }),
+  );
+}
+
+function disturbancesOf(call: Call, fault: Fault): Disturbance[] {
+  const all: Meanwhile[] = ["nothing"];
+  if (call.type !== "open") all.push("other calls");
+  if (fault.ending === "cut") all.push("outage");
+  return all.map((meanwhile) => ({ ...fault, meanwhile }));
+}
+
+/** The faults that often show a bug at only one message of a call, such as its commit. */
+function likeliest(call: Call, size: Size): Disturbance[] {
+  const partial = parts.map((arrives) => ({ ...lostReply, arrives }));
+  if (size === "large" && receivesData(call)) return [lostReply, ...partial];
+  if (size === "large") return [{ ...lostRequest, arrives: "half" }];
+  const lost: Disturbance[] = [lostRequest, lostReply, { ...lostReply, meanwhile: "outage" }];
+  if (call.type === "open") return [...lost, { ...lostReply, arrives: "all but the end" }];
+  if (call.type === "read" && !call.sizes.includes("large")) return lost;
+  // With few records, a part can end between a reply's header and its first record. A stream that
+  // then skips records only stalls, and is restarted, unless a later write takes it past them.
+  if (call.type === "read")
+    return [
+      ...lost,
+      ...partial.map((each): Disturbance => ({ ...each, meanwhile: "other calls" })),
+    ];
+  const late: Disturbance = { ...lostRequest, ending: "cut client", meanwhile: "other calls" };
+  // Writes share most of their code, so one kind of write stands for the others.
+  if (call !== replace) return [lostRequest, lostReply, late];
+  return [
+    ...lost,
+    late,
+    { ...lostRequest, ending: "cut client" },
+    { ...lostRequest, meanwhile: "other calls" },
+    { ...lostReply, arrives: "half" },
+    { ...lostReply, meanwhile: "other calls" },
+    { ...lostReply, ending: "cut server", meanwhile: "other calls" },
+    { ...lostReply, ending: "hold", meanwhile: "other calls" },
+  ];
+}

@@ -1,0 +1,35 @@
+/** Records on a failure which requirement it violates. One check can enforce many. */
+
+import { causeChain } from "../subject/error-line.ts";
+
+/** The fields that the suite adds to the errors of checks. */
+interface Attributed extends Error {
+  /** The id of the requirement that the failed assertion enforces. */
+  violates?: string | undefined;
+}
+
+/** Sets the error's requirement, unless an inner assertion has. Returns the error. */
+export function attribute<T>(error: T, id: string | undefined): T {
+  if (error instanceof Error && id !== undefined && violatedBy(error) === undefined)
+    Reflect.set(error, "violates", id);
+  return error;
+}
+
+/** Runs assertions that enforce this requirement. They may be asynchronous. */
+export function enforcing<T>(id: string | undefined, assertions: () => T): T {
+  const rethrow = (error: unknown): never => {
+    throw attribute(error, id);
+  };
+  try {
+    const result = assertions();
+    return result instanceof Promise ? (result.catch(rethrow) as T) : result;
+  } catch (error) {
+    return rethrow(error);
+  }
+}
+
+/** The requirement that an error or one of its causes names. */
+export function violatedBy(error: unknown): string | undefined {
+  const chain: readonly Attributed[] = causeChain(error);
+  return chain.find(({ violates }) => violates !== undefined)?.violates;
+}

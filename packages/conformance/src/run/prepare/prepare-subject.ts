@@ -1,0 +1,68 @@
+/** Opens a subject once to read its backend's name and capabilities. */
+
+import type { Capabilities } from "@engenho/sdk";
+import { whyUntestable } from "./untestable.ts";
+import { CannotRunError } from "../../subject/cannot-run-error.ts";
+import { capabilitiesFault } from "./capabilities-fault.ts";
+import type { CheckSettings } from "../../stores/check-settings.ts";
+import { formatDuration, settleUnlessIdle, timedOut } from "../../stores/timing/deadline.ts";
+import { errorLine } from "../../subject/error-line.ts";
+import { manifestFault } from "./manifest-fault.ts";
+import { OpenStores } from "../../stores/open-stores.ts";
+import type { Subject } from "../../subject/subject.ts";
+import { rememberSource, sourceOf } from "../../subject/subject-source.ts";
+import { wrapSubject } from "../../subject/wrap-subject.ts";
+
+/** A subject that is known to open, with what its backend declares. */
+export interface PreparedSubject {
+  readonly subject: Subject;
+  /** The backend's name. */
+  readonly backend: string;
+  readonly capabilities: Capabilities;
+  /** Set if the subject's `cutPower` was removed because it is the same function as `crash`. */
+  readonly cutPowerIsCrash?: true;
+}
+
+/**
+ * Opens and closes one store. Throws a CannotRunError if that fails or the capabilities are
+ * invalid. Errors from closing are ignored here, because the requirements report them.
+ */
+export async function prepareSubject(
+  subject: Subject,
+  { seed, timeoutMs, measureSlowness }: CheckSettings,
+): Promise<PreparedSubject> {
+  const stores = new OpenStores(subject, seed);
+  try {
+    const instance = await settleUnlessIdle(stores.openFresh(), timeoutMs);
+    if (instance === timedOut) {
+      const slowness = measureSlowness();
+      const why = slowness === undefined ? "" : `; ${slowness}`;
+      throw new CannotRunError(`open() did not settle within ${formatDuration(timeoutMs)}${why}`);
+    }
+    const { name, capabilities } = instance.backend;
+    const fault = capabilitiesFault(capabilities);
+    const why =
+      fault ?? whyUntestable(capabilities, subject) ?? manifestFault(capabilities, subject);
+    if (why !== undefined) throw new CannotRunError(why);
+    return { ...usableHooks(subject), backend: name, capabilities: structuredClone(capabilities) };
+  } catch (error) {
+    const reason =
+      error instanceof CannotRunError ? error.message : `open() failed: ${errorLine(error)}`;
+    throw new CannotRunError(`${subject.name}: ${stores.withoutPaths(reason)}`, { cause: error });
+  } finally {
+    await stores.close(timeoutMs);
+    await stores.remove();
+  }
+}
+
+/** Removes a `cutPower` hook that only simulates a crash. */
+export function usableHooks(
+  subject: Subject,
+): Pick<PreparedSubject, "subject" | "cutPowerIsCrash"> {
+  if (subject.cutPower === undefined || subject.cutPower !== subject.crash) return { subject };
+  // `wrapSubject` copies every hook except such a `cutPower`.
+  const copy = wrapSubject(subject, (backend) => backend);
+  const source = sourceOf(subject);
+  if (source !== undefined) rememberSource(copy, source);
+  return { subject: copy, cutPowerIsCrash: true };
+}

@@ -1,0 +1,131 @@
+/** Runs the selected requirements against one subject, several at a time. */
+
+import { summarizeProfiles } from "../verdict/summarize-profiles.ts";
+import type { SubjectReport } from "../verdict/report.ts";
+import { whyNotApplicable } from "../requirements/applicability.ts";
+import type { Requirement } from "../requirements/requirement.ts";
+import { waitUntil } from "../stores/timing/deadline.ts";
+import { missingHooks } from "./prepare/missing-hooks.ts";
+import { openFileGaps } from "../stores/leaks/open-files.ts";
+import type { RequirementOutcome } from "./outcome.ts";
+import type { PreparedSubject } from "./prepare/prepare-subject.ts";
+import { runTasks, type TaskRun } from "./run-tasks.ts";
+
+/** A progress event of a run. */
+export type RunEvent =
+  | {
+      /** The requirements of a subject are about to run. */
+      readonly type: "subject-start";
+      /** The subject's name. */
+      readonly subject: string;
+      /** The number of requirements to check. */
+      readonly count: number;
+      /** The number of other selected requirements, which do not apply. */
+      readonly notApplicable: number;
+      /** Why each of those does not apply, by id. */
+      readonly notApplicableReasons?: Readonly<Record<string, string>>;
+    }
+  | {
+      /** A requirement has finished. Events come in order of completion. */
+      readonly type: "requirement-end";
+      /** The subject's name. */
+      readonly subject: string;
+      /** The result. */
+      readonly outcome: RequirementOutcome;
+    }
+  | {
+      /** All requirements of a subject have finished, or the run was stopped. */
+      readonly type: "subject-end";
+      /** The subject's name. */
+      readonly subject: string;
+      /** The subject's part of the report. */
+      readonly report: SubjectReport;
+    };
+
+export interface SubjectRun extends TaskRun {
+  /** The selected requirements, including those that do not apply. */
+  readonly selected: readonly Requirement[];
+  /** The whole suite, which `knownFailures` may name. */
+  readonly suite: readonly Requirement[];
+  readonly observe: (event: RunEvent) => void;
+  /** Errors that belong to no requirement. The caller adds to it during the run. */
+  readonly errors: string[];
+}
+
+/** The requirements that apply, given the backend's capabilities and the subject's hooks. */
+export function applicable(
+  requirements: readonly Requirement[],
+  { capabilities, subject }: PreparedSubject,
+): readonly Requirement[] {
+  return requirements.filter(({ appliesTo }) => appliesTo?.(capabilities, subject) ?? true);
+}
+
+/** One line for each `knownFailures` entry that can never be checked. */
+export function staleKnownFailures(
+  prepared: PreparedSubject,
+  suite: readonly Requirement[],
+  knownFailures: Readonly<Record<string, string>> = prepared.subject.knownFailures ?? {},
+): string[] {
+  const applying = applicable(suite, prepared);
+  return Object.keys(knownFailures).flatMap((id) => {
+    const isListed = (requirement: Requirement): boolean => requirement.id === id;
+    if (applying.some(isListed)) return [];
+    const why = suite.some(isListed)
+      ? "does not apply to a backend with these capabilities"
+      : "is not a requirement";
+    return [`knownFailures lists ${id}, which ${why}: remove it`];
+  });
+}
+
+/** Returns the subject's report, with the results in suite order. */
+export async function runSubject(
+  prepared: PreparedSubject,
+  run: SubjectRun,
+): Promise<SubjectReport> {
+  const { errors, observe, selected } = run;
+  const { name } = prepared.subject;
+  const started = performance.now();
+  errors.push(...staleKnownFailures(prepared, run.suite, run.knownFailures));
+  const chosen = applicable(selected, prepared);
+  const unmet = selected.flatMap((each) => {
+    const reason = whyNotApplicable(each, prepared.capabilities, prepared.subject);
+    return reason === undefined ? [] : [[each.id, reason] as const];
+  });
+  observe({
+    type: "subject-start",
+    subject: name,
+    count: chosen.length,
+    notApplicable: selected.length - chosen.length,
+    ...(unmet.length > 0 && { notApplicableReasons: Object.fromEntries(unmet) }),
+  });
+  const reports = await runTasks(prepared, chosen, run, (outcome) =>
+    observe({ type: "requirement-end", subject: name, outcome }),
+  );
+  // Give uncaught errors from the last requirement time to surface.
+  await waitUntil(() => true, 0);
+  errors.push(...run.executor.takeErrors());
+
+  const requirements = reports.filter(({ notApplicable }) => notApplicable !== true);
+  const reasons = reports
+    .filter(({ notApplicable }) => notApplicable === true)
+    .map(({ id, message = "" }) => [id, message] as const);
+  const hooks = missingHooks(prepared, selected);
+  const report: SubjectReport = {
+    name,
+    backend: prepared.backend,
+    capabilities: prepared.capabilities,
+    profiles: summarizeProfiles(requirements, errors.length > 0, selected),
+    requirements,
+    notApplicable: selected.length - requirements.length,
+    ...(reasons.length > 0 && { notApplicableReasons: Object.fromEntries(reasons) }),
+    ...(hooks.length > 0 && { missingHooks: hooks.map(({ hook }) => hook) }),
+    notJudged: [
+      ...hooks.map(({ hook, untested }) => `${untested} (the subject has no ${hook})`),
+      ...openFileGaps(),
+    ],
+    errors: [...errors],
+    durationMs: Math.round(performance.now() - started),
+  };
+  observe({ type: "subject-end", subject: name, report });
+  return report;
+}

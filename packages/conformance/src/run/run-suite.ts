@@ -1,0 +1,140 @@
+/** Runs the suite against one or more subjects and builds the report. */
+
+import { currentEnvironment } from "./environment.ts";
+import { kitVersion } from "./kit-version.ts";
+import type { Report, SubjectReport } from "../verdict/report.ts";
+import type { Requirement } from "../requirements/requirement.ts";
+import { CannotRunError } from "../subject/cannot-run-error.ts";
+import { type CheckOptions, resolveSettings } from "../stores/check-settings.ts";
+import { type Executor, inProcessExecutor } from "./executor.ts";
+import { trackHandles } from "../stores/leaks/handle-tracker.ts";
+import { describeRequirement } from "./outcome.ts";
+import { type PreparedSubject, prepareSubject } from "./prepare/prepare-subject.ts";
+import { refuseSameNames } from "../subject/refuse-same-names.ts";
+import { applicable, type RunEvent, runSubject } from "./run-subject.ts";
+import { type Selection, selectRequirements } from "./select-requirements.ts";
+import { captureStrayErrors, strayErrorLine } from "../stores/leaks/stray-errors.ts";
+import type { Subject } from "../subject/subject.ts";
+
+/** The options of {@link runSuite}. All have defaults. */
+export interface RunOptions extends Selection, CheckOptions {
+  /** The number of requirements checked at once. Default: 8. */
+  readonly concurrency?: number | undefined;
+  /** Receives progress events. */
+  readonly observe?: ((event: RunEvent) => void) | undefined;
+  /** Stop at the first failure that makes a subject not conformant. */
+  readonly bail?: boolean | undefined;
+  /** Repeat failures alone at the end, and set `passedAlone` if they then pass. Default: true. */
+  readonly repeatFailures?: boolean | undefined;
+  /** Accepted bugs of every subject, in addition to its own `knownFailures`. */
+  readonly knownFailures?: Readonly<Record<string, string>> | undefined;
+  /** Stops the run. The report then has the results so far, and marks the rest as not run. */
+  readonly signal?: AbortSignal | undefined;
+}
+
+export const defaultConcurrency: number = 8;
+
+/**
+ * Checks each subject against the selected requirements that apply to it. Failures go into the
+ * report. Rejects with a CannotRunError if a subject does not open or no requirement applies.
+ *
+ * @example
+ * const report = await runSuite([subject], requirements, { filter: "CORE-012", seed: 123 });
+ * if (!isConformant(report)) process.exitCode = 1;
+ */
+export async function runSuite(
+  subjects: readonly Subject[],
+  suite: readonly Requirement[],
+  options: RunOptions = {},
+): Promise<Report> {
+  const concurrency = options.concurrency ?? defaultConcurrency;
+  const executor = inProcessExecutor(resolveSettings(options), concurrency);
+  return await runSuiteOn(executor, subjects, suite, options);
+}
+
+/** Like {@link runSuite}, with the checks running on the given executor. */
+export async function runSuiteOn(
+  executor: Executor,
+  subjects: readonly Subject[],
+  suite: readonly Requirement[],
+  options: RunOptions,
+): Promise<Report> {
+  const date = new Date().toISOString();
+  const settings = resolveSettings(options);
+  const selected = selectRequirements(suite, options);
+  refuseSameNames(subjects);
+  const bail = new AbortController();
+
+  let currentErrors: string[] = [];
+  const stopCapturing = captureStrayErrors((error, scope) => {
+    currentErrors.push(strayErrorLine(error, scope));
+  });
+  const stopTracking = trackHandles();
+  try {
+    const runs: { prepared: PreparedSubject; errors: string[] }[] = [];
+    for (const subject of subjects) {
+      currentErrors = [];
+      runs.push({ prepared: await prepareSubject(subject, settings), errors: currentErrors });
+    }
+    if (runs.every(({ prepared }) => applicable(selected, prepared).length === 0)) {
+      throw new CannotRunError("no requirement is selected that applies");
+    }
+    const reports: SubjectReport[] = [];
+    for (const { prepared, errors } of runs) {
+      currentErrors = errors;
+      const report = await runSubject(prepared, {
+        selected,
+        suite,
+        settings,
+        executor,
+        signal: options.signal ?? new AbortController().signal,
+        bail: options.bail === true ? bail : undefined,
+        knownFailures: { ...options.knownFailures, ...prepared.subject.knownFailures },
+        repeatsFailures: options.repeatFailures ?? true,
+        observe: options.observe ?? (() => {}),
+        errors,
+      });
+      reports.push(report);
+    }
+    const isIncomplete = reports.some(({ requirements }) => requirements.some((r) => r.notRun));
+    return {
+      schema: "engenho.conformance/v1",
+      kit: { version: kitVersion() },
+      date,
+      seed: settings.seed,
+      full: settings.full,
+      settings: {
+        ...(settings.full && options.full === undefined && { fullBecauseOfCi: true }),
+        ...(settings.lives.seconds !== undefined && { scenarioSeconds: settings.lives.seconds }),
+        ...(settings.lives.keepsLimits === true && { quick: true }),
+        ...(options.life !== undefined && { scenario: options.life }),
+        timeoutMs: settings.timeoutMs,
+        workers: executor.processes,
+      },
+      ...(isIncomplete && { stopped: bail.signal.aborted ? "bail" : "interrupted" }),
+      selection: describeSelection(suite, selected, options),
+      environment: currentEnvironment(),
+      requirements: selected.map(describeRequirement),
+      subjects: reports,
+    };
+  } finally {
+    stopTracking();
+    stopCapturing();
+  }
+}
+
+function describeSelection(
+  suite: readonly Requirement[],
+  selected: readonly Requirement[],
+  { profiles, filter, ids }: Selection,
+): Report["selection"] {
+  const skipped = selectRequirements(suite, { profiles, filter, ids })
+    .filter((requirement) => !selected.includes(requirement))
+    .map(({ id }) => id);
+  return {
+    profiles: profiles ?? null,
+    filter: filter ?? null,
+    ...(ids !== undefined && { ids }),
+    ...(skipped.length > 0 && { skipped }),
+  };
+}

@@ -1,0 +1,208 @@
+/** Runs tasks in child processes. */
+
+import { type ChildProcess, fork } from "node:child_process";
+import { randomBytes } from "node:crypto";
+import { fileURLToPath } from "node:url";
+import { CannotRunError } from "../../subject/cannot-run-error.ts";
+import type { CheckSettings } from "../../stores/check-settings.ts";
+import { childNodeOptions } from "../../stores/child-node-options.ts";
+import { settleWithin, timedOut } from "../../stores/timing/deadline.ts";
+import { errorLine } from "../../subject/error-line.ts";
+import type { Executor } from "../executor.ts";
+import { notRun, type RequirementOutcome } from "../outcome.ts";
+import type { PreparedSubject } from "../prepare/prepare-subject.ts";
+import { defaultConcurrency } from "../run-suite.ts";
+import type { Task } from "../schedule.ts";
+import type { Subject } from "../../subject/subject.ts";
+import { loadedFrom, type SubjectSource } from "../../subject/subject-source.ts";
+import {
+  directoriesWithPrefix,
+  removeTemporaryDirectory,
+} from "../../stores/leaks/temporary-directories.ts";
+import type { FromWorker, ToWorker } from "./messages.ts";
+
+/** The published package contains JavaScript instead of TypeScript. */
+const workerFile = fileURLToPath(
+  new URL(import.meta.url.endsWith(".ts") ? "./worker.ts" : "./worker.js", import.meta.url),
+);
+
+/** How long an idle worker gets to exit, and a subject to clean up after a dead one. */
+const graceMs = 10_000;
+
+interface Worker {
+  readonly process: ChildProcess;
+  readonly directoryPrefix: string;
+  /** Receives the outcome of each running task, or undefined if the worker fails. */
+  readonly tasks: Map<number, (outcome: RequirementOutcome | undefined) => void>;
+  readonly exited: Promise<void>;
+  /** The subject of its latest task, whose stores it may leave behind. */
+  subject?: Subject;
+  hasFailed: boolean;
+  calls: number;
+}
+
+/** Starts its processes at once. Call `close` when the run has ended. */
+export class WorkerPool implements Executor {
+  readonly processes: number;
+  readonly concurrency: number;
+  readonly splitsScenarios: boolean = true;
+  readonly #names: readonly string[];
+  readonly #seed: number;
+  readonly #workers: readonly Worker[];
+  readonly #errors: string[] = [];
+  readonly #failure = new AbortController();
+  #lastTask = 0;
+  #isClosing = false;
+
+  constructor(
+    subjects: readonly Subject[],
+    settings: CheckSettings,
+    processes: number,
+    concurrency?: number,
+  ) {
+    this.processes = processes;
+    // Keep the total near that of one process, so that a server sees a similar load.
+    this.concurrency =
+      concurrency ?? processes * Math.max(2, Math.ceil(defaultConcurrency / processes));
+    this.#names = subjects.map(({ name }) => name);
+    this.#seed = settings.seed;
+    const sources = subjects.map((subject) => loadedFrom(subject) as SubjectSource);
+    const { measureSlowness: _measureSlowness, ...plain } = settings;
+    this.#workers = Array.from({ length: processes }, () => {
+      const worker = this.#fork();
+      const { directoryPrefix } = worker;
+      send(worker, { type: "start", sources, settings: plain, directoryPrefix });
+      return worker;
+    });
+  }
+
+  /** Aborts with a CannotRunError if a worker dies or cannot load a subject. */
+  get failure(): AbortSignal {
+    return this.#failure.signal;
+  }
+
+  async run(
+    { subject, backend, capabilities }: PreparedSubject,
+    { requirement, scenario }: Task,
+    signal: AbortSignal,
+  ): Promise<RequirementOutcome> {
+    const worker = this.#workers.reduce((a, b) => (b.tasks.size < a.tasks.size ? b : a));
+    if (worker.hasFailed) return notRun(requirement);
+    const task = ++this.#lastTask;
+    const outcome = new Promise<RequirementOutcome | undefined>((resolve) => {
+      worker.tasks.set(task, resolve);
+    });
+    worker.subject = subject;
+    send(worker, {
+      type: "run",
+      task,
+      subject: this.#names.indexOf(subject.name),
+      declared: { backend, capabilities },
+      requirement: requirement.id,
+      scenario,
+    });
+    const cancel = (): void => send(worker, { type: "cancel", task });
+    signal.addEventListener("abort", cancel);
+    try {
+      return (await outcome) ?? notRun(requirement);
+    } finally {
+      signal.removeEventListener("abort", cancel);
+    }
+  }
+
+  callsMade(): number {
+    return this.#workers.reduce((sum, { calls }) => sum + calls, 0);
+  }
+
+  takeErrors(): string[] {
+    // Every worker loads the subject, so an error during loading arrives once from each.
+    return [...new Set(this.#errors.splice(0))];
+  }
+
+  /** Ends the workers and removes any stores that they left. Returns what could not be removed. */
+  async close(): Promise<string[]> {
+    this.#isClosing = true;
+    const problems = await Promise.all(
+      this.#workers.map(async (worker) => {
+        if (worker.process.connected) worker.process.disconnect();
+        if ((await settleWithin(worker.exited, graceMs)) === timedOut) {
+          worker.process.kill("SIGKILL");
+          await worker.exited;
+        }
+        return await this.#removeLeftovers(worker);
+      }),
+    );
+    return [...new Set(problems.flat())];
+  }
+
+  #fork(): Worker {
+    const child = fork(workerFile, {
+      execArgv: childNodeOptions(),
+      serialization: "advanced",
+      stdio: ["ignore", "inherit", "inherit", "ipc"],
+    });
+    const exited = Promise.withResolvers<void>();
+    const worker: Worker = {
+      process: child,
+      directoryPrefix: `conformance-${randomBytes(4).toString("hex")}-`,
+      tasks: new Map(),
+      exited: exited.promise,
+      hasFailed: false,
+      calls: 0,
+    };
+    child.on("message", (message: FromWorker) => this.#receive(worker, message));
+    child.on("error", (error) => {
+      this.#fail(worker, `a worker process failed: ${errorLine(error)}`);
+      if (child.pid === undefined) exited.resolve();
+    });
+    child.on("exit", (code, signal) => {
+      const how = signal === null ? `exited with status ${code}` : `was killed by ${signal}`;
+      this.#fail(worker, `a worker process ${how} during the run`);
+      exited.resolve();
+    });
+    return worker;
+  }
+
+  #receive(worker: Worker, message: FromWorker): void {
+    if (message.type === "outcome") {
+      worker.tasks.get(message.task)?.(message.outcome);
+      worker.tasks.delete(message.task);
+    } else if (message.type === "calls") {
+      worker.calls = message.count;
+    } else if (message.type === "stray-error") {
+      this.#errors.push(message.line);
+    } else if (message.type === "cannot-run") {
+      const advice = "every worker imports the subject again; try without --workers";
+      this.#fail(worker, `in a worker process: ${message.reason} (${advice})`);
+    }
+  }
+
+  #fail(worker: Worker, reason: string): void {
+    if (this.#isClosing) return;
+    worker.hasFailed = true;
+    this.#failure.abort(new CannotRunError(reason));
+    for (const settle of worker.tasks.values()) settle(undefined);
+    worker.tasks.clear();
+  }
+
+  async #removeLeftovers({ directoryPrefix, subject }: Worker): Promise<string[]> {
+    const problems: string[] = [];
+    for (const directory of directoriesWithPrefix(directoryPrefix)) {
+      try {
+        const cleanup = subject?.cleanup?.({ directory, seed: this.#seed, step: () => {} });
+        if ((await settleWithin(Promise.resolve(cleanup), graceMs)) === timedOut) {
+          problems.push("cleanup() timed out");
+        }
+      } catch (error) {
+        problems.push(`cleanup() failed: ${errorLine(error)}`);
+      }
+      await removeTemporaryDirectory(directory);
+    }
+    return problems;
+  }
+}
+
+function send(worker: Worker, message: ToWorker): void {
+  // The callback swallows the error for a dead worker, which its exit event reports.
+  worker.process.send(message, () => {});
+}

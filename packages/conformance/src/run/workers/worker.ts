@@ -1,0 +1,96 @@
+/** A worker process: loads the subjects, then runs the tasks that the command sends. */
+
+import { requirements } from "../../requirements/index.ts";
+import type { Requirement } from "../../requirements/requirement.ts";
+import type { CheckSettings } from "../../stores/check-settings.ts";
+import { errorLine } from "../../subject/error-line.ts";
+import { inProcessExecutor } from "../executor.ts";
+import { trackHandles } from "../../stores/leaks/handle-tracker.ts";
+import { loadSource } from "../../subject/load-subject.ts";
+import { measureSlowness } from "../../stores/timing/machine.ts";
+import { notRun } from "../outcome.ts";
+import { usableHooks } from "../prepare/prepare-subject.ts";
+import { runOutsideScopes } from "../../stores/leaks/requirement-scope.ts";
+import { captureStrayErrors, strayErrorLine } from "../../stores/leaks/stray-errors.ts";
+import type { Subject } from "../../subject/subject.ts";
+import { leaveDirectoriesToParent } from "../../stores/leaks/temporary-directories.ts";
+import { startWatchdog } from "../../stores/timing/watchdog.ts";
+import type { FromWorker, ToWorker } from "./messages.ts";
+import { callsMade } from "../../stores/timing/last-call.ts";
+
+type Message<Type> = Extract<ToWorker, { readonly type: Type }>;
+
+interface Loaded {
+  readonly subjects: readonly Subject[];
+  readonly settings: CheckSettings;
+}
+
+const progressMs = 250;
+
+const loaded = Promise.withResolvers<Loaded>();
+const running = new Map<number, { cancel: AbortController; done: Promise<void> }>();
+const stopping = new AbortController();
+
+process.on("message", (message: ToWorker) => {
+  if (message.type === "start") start(message).then(loaded.resolve, refuse);
+  else if (message.type === "cancel") running.get(message.task)?.cancel.abort();
+  else {
+    const cancel = new AbortController();
+    const done = run(message, AbortSignal.any([cancel.signal, stopping.signal]))
+      .catch(refuse)
+      .finally(() => running.delete(message.task));
+    running.set(message.task, { cancel, done });
+  }
+});
+
+// Ctrl-C reaches the whole process group. Clean up, and leave exiting to the command.
+process.on("SIGINT", () => stopping.abort());
+process.on("SIGTERM", () => stopping.abort());
+
+// The command has finished or died. Either way, remove the stores that are still open.
+process.on("disconnect", () => {
+  stopping.abort();
+  void Promise.all([...running.values()].map(({ done }) => done)).then(() => process.exit(0));
+});
+
+// Writing to a pipe whose reader has gone is not an error of the subject.
+process.stdout.on("error", () => {});
+process.stderr.on("error", () => {});
+
+async function start({ sources, settings, directoryPrefix }: Message<"start">): Promise<Loaded> {
+  leaveDirectoriesToParent(directoryPrefix);
+  startWatchdog(settings.timeoutMs);
+  captureStrayErrors((error, scope) => {
+    send({ type: "stray-error", line: strayErrorLine(error, scope) });
+  });
+  const subjects: Subject[] = [];
+  for (const source of sources) subjects.push(usableHooks(await loadSource(source)).subject);
+  trackHandles();
+  setInterval(() => send({ type: "calls", count: callsMade() }), progressMs).unref();
+  return { subjects, settings: { ...settings, measureSlowness } };
+}
+
+async function run(message: Message<"run">, signal: AbortSignal): Promise<void> {
+  const { task, scenario } = message;
+  const requirement = requirements.find(({ id }) => id === message.requirement) as Requirement;
+  const aborted = new Promise<undefined>((resolve) => {
+    if (signal.aborted) resolve(undefined);
+    signal.addEventListener("abort", () => resolve(undefined));
+  });
+  const ready = await Promise.race([aborted, loaded.promise]);
+  if (ready === undefined) return send({ type: "outcome", task, outcome: notRun(requirement) });
+
+  const prepared = { ...message.declared, subject: ready.subjects[message.subject] as Subject };
+  const work = scenario === undefined ? { requirement } : { requirement, scenario };
+  const outcome = await inProcessExecutor(ready.settings, 1).run(prepared, work, signal);
+  send({ type: "outcome", task, outcome });
+}
+
+function refuse(error: unknown): void {
+  send({ type: "cannot-run", reason: errorLine(error) });
+}
+
+function send(message: FromWorker): void {
+  // The callback swallows the error that occurs if the command is gone.
+  runOutsideScopes(() => process.send?.(message, () => {}));
+}

@@ -1,0 +1,101 @@
+/** Temporary directories that are removed when the process exits, at the latest. */
+
+import {
+  lstatSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  realpathSync,
+  rmSync,
+  unlinkSync,
+} from "node:fs";
+import { rm, rmdir, unlink } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { CannotRunError } from "../../subject/cannot-run-error.ts";
+
+const present = new Set<string>();
+
+/** Set in a worker process, whose parent cleans up the directories with this prefix. */
+let workerPrefix: string | undefined;
+
+/**
+ * Leaves directories in place when this process exits. If a worker dies, its parent finds them by
+ * their prefix and can still call the subject's `cleanup` for each.
+ */
+export function leaveDirectoriesToParent(prefix: string): void {
+  workerPrefix = prefix;
+}
+
+/** Lists the directories that a worker process with this prefix left behind. */
+export function directoriesWithPrefix(prefix: string): string[] {
+  const parent = realpathSync(tmpdir());
+  return readdirSync(parent)
+    .filter((name) => name.startsWith(prefix))
+    .map((name) => join(parent, name));
+}
+
+/** Creates an empty directory synchronously and returns its real path. */
+export function makeTemporaryDirectory(): string {
+  return remember(makeInTemporary(workerPrefix ?? "conformance-"));
+}
+
+/** Creates an empty directory whose path is that of another temporary directory plus an ending. */
+export function makeRelatedDirectory(original: string, ending: string): string {
+  mkdirSync(original + ending, { mode: 0o700 });
+  return remember(original + ending);
+}
+
+function remember(directory: string): string {
+  if (present.size === 0 && workerPrefix === undefined) process.once("exit", removeAll);
+  present.add(directory);
+  return directory;
+}
+
+function makeInTemporary(prefix: string): string {
+  try {
+    return mkdtempSync(join(realpathSync(tmpdir()), prefix));
+  } catch (cause) {
+    const { code } = cause as NodeJS.ErrnoException;
+    const variable = process.platform === "win32" ? "TEMP" : "TMPDIR";
+    const reason = `the suite cannot create its stores in ${tmpdir()} (${code})`;
+    throw new CannotRunError(`${reason}: set ${variable} to a writable directory`, { cause });
+  }
+}
+
+/** Removes a temporary directory and its contents. */
+export async function removeTemporaryDirectory(directory: string): Promise<void> {
+  try {
+    // A subject may have put a link in its place.
+    if (lstatSync(directory).isDirectory()) await removeTree(directory);
+    else unlinkSync(directory);
+  } catch {
+    // Something may still be writing there. The retries are for ENOTEMPTY and EBUSY.
+    await rm(directory, { recursive: true, force: true, maxRetries: 5, retryDelay: 20 });
+  }
+  present.delete(directory);
+  if (present.size === 0) process.off("exit", removeAll);
+}
+
+/**
+ * Much cheaper than `rm`, which sends each file to the thread pool twice. Unlinking is asynchronous
+ * because freeing blocks can wait for the disk, which would stall every other check.
+ */
+async function removeTree(directory: string): Promise<void> {
+  const removals = readdirSync(directory, { withFileTypes: true }).map((entry) => {
+    const path = join(directory, entry.name);
+    return entry.isDirectory() ? removeTree(path) : unlink(path);
+  });
+  await Promise.all(removals);
+  await rmdir(directory);
+}
+
+function removeAll(): void {
+  for (const directory of present) {
+    try {
+      rmSync(directory, { recursive: true, force: true });
+    } catch {
+      // The process is exiting, so the error cannot be reported.
+    }
+  }
+}

@@ -1,0 +1,283 @@
+/** Owns the stores that one requirement opens, and closes and removes all of them. */
+
+import type { StoreBackend, TcpEndpoint } from "@engenho/sdk";
+import { CallLog } from "./timing/call-log.ts";
+import { CannotRunError } from "../subject/cannot-run-error.ts";
+import type { Instance, StepListener } from "./check-context.ts";
+import { formatDuration, settleUnlessIdle, timedOut } from "./timing/deadline.ts";
+import { errorLine } from "../subject/error-line.ts";
+import { rememberSubject } from "../checks/fixtures/fixtures.ts";
+import { type Relay, startRelay } from "./relay/relay.ts";
+import { StoreHistory } from "./history/call-history.ts";
+import { noteLastCall } from "./timing/last-call.ts";
+import { openFilesBelow } from "./leaks/open-files.ts";
+import { currentScope, noteProgress, runOutsideScopes } from "./leaks/requirement-scope.ts";
+import { SkipSignal } from "./skip-signal.ts";
+import { type Opening, type StoreOwner, StoreInstance } from "./store-instance.ts";
+import { relatedEndings } from "../subject/store-name.ts";
+import type { Subject } from "../subject/subject.ts";
+import {
+  makeRelatedDirectory,
+  makeTemporaryDirectory,
+  removeTemporaryDirectory,
+} from "./leaks/temporary-directories.ts";
+
+/** What went wrong while closing a requirement's stores, one line per problem. */
+export interface Closing {
+  /** Errors from `close` or `cleanup`. */
+  readonly problems: readonly string[];
+  /** Calls that timed out. */
+  readonly late: readonly string[];
+  /** Whether the subject's `cleanup` is among the late calls. */
+  readonly isCleanupLate: boolean;
+}
+
+/** Opens stores of a subject and keeps track of them. */
+export class OpenStores {
+  readonly #subject: Subject;
+  readonly #seed: number;
+  readonly #calls: CallLog;
+  readonly #directories = new Set<string>();
+  readonly #opening = new Set<Promise<unknown>>();
+  readonly #backends: StoreBackend[] = [];
+  readonly #owner: StoreOwner;
+  readonly #ending = new AbortController();
+  readonly #childProcesses = new Set<Promise<unknown>>();
+  readonly #relays: Relay[] = [];
+  /** The directory of the store that `openMissing` asks for. */
+  #missing: string | undefined;
+  #ended = false;
+
+  constructor(subject: Subject, seed: number, calls: CallLog = new CallLog()) {
+    this.#subject = subject;
+    this.#calls = calls;
+    this.#seed = seed;
+    this.#owner = {
+      subject,
+      calls,
+      track: (store, hook, open) => {
+        const opening = this.#track(store, hook, open).finally(() => this.#opening.delete(opening));
+        opening.catch(calls.watchForStarvation());
+        this.#opening.add(opening);
+        return opening;
+      },
+      forget: (backend) => this.#forget(backend),
+      whileOpen: (action) => this.#whileOpen(action),
+      openInstance: (opening, onStep) => this.#openInstance(opening, onStep),
+      removeDirectory: async (directory) => {
+        await this.#cleanUp(directory);
+        this.#directories.delete(directory);
+        await removeTemporaryDirectory(directory);
+      },
+    };
+  }
+
+  /** Opens a fresh store in a directory of its own. */
+  async openFresh(onStep?: StepListener): Promise<Instance> {
+    return await this.#openInstance(this.#fresh(), onStep);
+  }
+
+  /**
+   * Opens a fresh store whose first handle connects through a relay, if the subject has an
+   * endpoint.
+   */
+  async openRelayed(onStep?: StepListener): Promise<Instance> {
+    const { endpoint } = this.#subject;
+    if (endpoint === undefined) return await this.openFresh(onStep);
+    const relay = await this.#startRelay(endpoint);
+    const instance = await this.#openInstance({ ...this.#fresh(), relay }, onStep);
+    if (relay.accepted > 0) return instance;
+    throw new SkipSignal(
+      "the store names an endpoint, but open() did not connect to the relay that it was given as `endpoint`",
+    );
+  }
+
+  /** Returns a store that has no handle yet, so that a check can disturb its creation. */
+  async prepareRelayed(): Promise<Instance> {
+    const { endpoint } = this.#subject;
+    if (endpoint === undefined) throw new SkipSignal("the subject has no endpoint");
+    return await this.#openInstance({ hook: "open", relay: await this.#startRelay(endpoint) });
+  }
+
+  async #startRelay({ host, port }: TcpEndpoint): Promise<Relay> {
+    // The relay's sockets are not the backend's leaks.
+    const relay = await runOutsideScopes(() => startRelay({ host, port }));
+    if (this.#ended) await relay.close();
+    else this.#relays.push(relay);
+    return relay;
+  }
+
+  /** Opens fresh stores whose directories, and so their names, start with that of the first one. */
+  async openRelated(): Promise<Instance[]> {
+    const stem = this.#makeDirectory();
+    const instances: Instance[] = [];
+    for (const ending of relatedEndings) {
+      const makeDirectory = (): string =>
+        this.#makeDirectory(() => makeRelatedDirectory(stem, ending));
+      instances.push(await this.#openInstance({ ...this.#fresh(), makeDirectory }));
+    }
+    // The stem only reserved a unique path. It has no store to clean up.
+    this.#directories.delete(stem);
+    await removeTemporaryDirectory(stem);
+    return instances;
+  }
+
+  /** Calls the subject's `openExisting` for a store that was never created. */
+  async openMissing(): Promise<StoreBackend> {
+    const open = this.#subject.openExisting?.bind(this.#subject);
+    if (open === undefined) throw new SkipSignal("the subject has no openExisting()");
+    const makeDirectory = (): string => (this.#missing ??= this.#makeDirectory());
+    return (await this.#openInstance({ hook: "openExisting", open, makeDirectory })).backend;
+  }
+
+  #fresh(): Opening {
+    return { hook: "open", open: (context) => this.#subject.open(context) };
+  }
+
+  async #openInstance(opening: Opening, onStep?: StepListener): Promise<Instance> {
+    const directory = opening.makeDirectory?.() ?? this.#makeDirectory();
+    const history = new StoreHistory(this.#calls.history, opening.original);
+    const instance = new StoreInstance(this.#owner, history, directory, this.#seed, onStep);
+    return await instance.open(opening);
+  }
+
+  /**
+   * Refuses new stores and waits for those that are still opening. Call it before `close` when a
+   * check is cancelled, or a store could be created after its `cleanup` has run.
+   */
+  async stopOpening(boundMs: number): Promise<void> {
+    this.#ended = true;
+    await settleUnlessIdle(Promise.allSettled(this.#opening), boundMs);
+  }
+
+  /**
+   * Closes every backend in reverse order, then calls the subject's `cleanup`. Each call may go
+   * `boundMs` without progress.
+   */
+  async close(boundMs: number): Promise<Closing> {
+    this.#ended = true;
+    this.#ending.abort();
+    // A check that failed may have left a handle without a working connection.
+    for (const relay of this.#relays) relay.restore();
+    const scope = currentScope();
+    const problems: string[] = [];
+    const late: string[] = [];
+    if (
+      (await settleUnlessIdle(Promise.allSettled(this.#childProcesses), boundMs, scope)) ===
+      timedOut
+    )
+      late.push(`a killed child process is still running after ${formatDuration(boundMs)}`);
+    for (const backend of this.#backends.splice(0).toReversed()) {
+      try {
+        const outcome = await settleUnlessIdle(Promise.resolve(backend.close()), boundMs, scope);
+        if (outcome === timedOut) {
+          const pending = this.#calls.pending(boundMs / 2);
+          const why = pending === undefined || pending.startsWith("close") ? "" : `: ${pending}`;
+          late.push(`close() did not settle within ${formatDuration(boundMs)}${why}`);
+        }
+      } catch (error) {
+        problems.push(`close() failed: ${errorLine(error)}`);
+      }
+    }
+    const lateHandles = late.length;
+    for (const directory of this.#subject.cleanup === undefined ? [] : this.#directories) {
+      try {
+        if ((await settleUnlessIdle(this.#cleanUp(directory), boundMs, scope)) === timedOut)
+          late.push(`cleanup() did not settle within ${formatDuration(boundMs)}`);
+      } catch (error) {
+        problems.push(`cleanup() failed: ${errorLine(error)}`);
+      }
+    }
+    return { problems, late, isCleanupLate: late.length > lateHandles };
+  }
+
+  async #cleanUp(directory: string): Promise<void> {
+    await this.#subject.cleanup?.({ directory, seed: this.#seed, step: () => {} });
+  }
+
+  /** The files still open below the stores' directories. */
+  openFiles(): string[] {
+    return [...this.#directories].flatMap((directory) => openFilesBelow(directory));
+  }
+
+  /**
+   * Stops the relays and removes the directories. Returns one line for each that could not be
+   * removed. Look for leaks first: a relay that stops also closes a leaked connection.
+   */
+  async remove(): Promise<string[]> {
+    for (const relay of this.#relays.splice(0)) await relay.close();
+    const problems: string[] = [];
+    for (const directory of this.#directories) {
+      this.#directories.delete(directory);
+      try {
+        await removeTemporaryDirectory(directory);
+      } catch (error) {
+        const reason = errorLine(error).replaceAll(directory, "<directory>");
+        problems.push(`the store's directory cannot be removed: ${reason}`);
+      }
+    }
+    return problems;
+  }
+
+  /** Replaces the stores' random paths in a message, so that equal failures read the same. */
+  withoutPaths(text: string): string {
+    return [...this.#directories].reduce(
+      (line, path) => line.replaceAll(path, "<directory>"),
+      text,
+    );
+  }
+
+  #makeDirectory(make: () => string = makeTemporaryDirectory): string {
+    // A directory created after the end would never be removed.
+    if (this.#ended) throw hasEnded();
+    const directory = make();
+    this.#directories.add(directory);
+    return directory;
+  }
+
+  async #track(
+    store: StoreHistory,
+    hook: string,
+    open: () => Promise<StoreBackend>,
+  ): Promise<StoreBackend> {
+    if (this.#ended) throw hasEnded();
+    noteLastCall("open");
+    const entry = store.start("open", hook, []);
+    const opened: unknown = await store.follow(entry, open);
+    if (!isBackend(opened)) {
+      throw new CannotRunError(
+        "the subject returned an object that is not a StoreBackend: it has no apply() or close()",
+      );
+    }
+    noteProgress();
+    const backend = this.#calls.observe(opened, { store, entry });
+    rememberSubject(backend, this.#subject);
+    // The requirement ended while this store was opening, so close it here.
+    if (this.#ended) await backend.close();
+    else this.#backends.push(backend);
+    return backend;
+  }
+
+  async #whileOpen<T>(action: (signal: AbortSignal) => Promise<T>): Promise<T> {
+    const done = action(this.#ending.signal);
+    this.#childProcesses.add(done);
+    return await done.finally(() => this.#childProcesses.delete(done));
+  }
+
+  #forget(backend: StoreBackend): void {
+    const index = this.#backends.indexOf(backend);
+    if (index >= 0) this.#backends.splice(index, 1);
+  }
+}
+
+function hasEnded(): Error {
+  return new Error("the requirement has ended: it can open no more stores");
+}
+
+function isBackend(value: unknown): value is StoreBackend {
+  return (
+    typeof value === "object" &&
+    value !== null &&
+    ["apply", "close"].every((method) => typeof Reflect.get(value, method) === "function")
+  );
+}

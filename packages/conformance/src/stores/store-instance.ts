@@ -1,0 +1,311 @@
+/** One test store: its open handle, and the subject's hooks bound to it. */
+
+import { readdirSync } from "node:fs";
+import { setTimeout as sleep } from "node:timers/promises";
+import { BackendError, type ResourceRef, type StoreBackend } from "@engenho/sdk";
+import { rejection } from "../checks/assertions.ts";
+import type { Relay } from "./relay/relay.ts";
+import { CannotRunError } from "../subject/cannot-run-error.ts";
+import type { Instance, Killed, StepListener } from "./check-context.ts";
+import { errorLine } from "../subject/error-line.ts";
+import type { StoreHistory } from "./history/call-history.ts";
+import { killProcess } from "./kill/kill-process.ts";
+import { runScript, type Script } from "./kill/script.ts";
+import { currentScope, noteProgress, runOutsideScopes } from "./leaks/requirement-scope.ts";
+import { isSkip, SkipSignal } from "./skip-signal.ts";
+import type { Damage, OutsideWriter, StoreContext, Subject } from "../subject/subject.ts";
+import { sourceOf } from "../subject/subject-source.ts";
+import { throughHandle } from "../checks/through-handle.ts";
+
+/** The services that an instance needs from the owner of all of a requirement's stores. */
+export interface StoreOwner {
+  readonly subject: Subject;
+  readonly calls: { readonly hasGivenUp: boolean };
+  /** Opens a backend that is closed when the requirement ends. */
+  track(
+    store: StoreHistory,
+    hook: OpeningHook,
+    open: () => Promise<StoreBackend>,
+  ): Promise<StoreBackend>;
+  /** Stops tracking a backend that the caller has closed. */
+  forget(backend: StoreBackend): void;
+  /** Opens an instance in a new directory. */
+  openInstance(opening: Opening, onStep: StepListener | undefined): Promise<Instance>;
+  /** Runs work that is aborted and awaited when the requirement ends. */
+  whileOpen<T>(action: (signal: AbortSignal) => Promise<T>): Promise<T>;
+  /** Removes an instance's directory and calls the subject's `cleanup`. */
+  removeDirectory(directory: string): Promise<void>;
+}
+
+type OpeningHook = "open" | "reopen" | "openExisting" | "crash" | "cutPower" | "rollBack";
+
+/** How a store gets its first handle. */
+export interface Opening {
+  readonly hook: OpeningHook;
+  /** Without it, the store has no handle until `reopen`. */
+  readonly open?: (context: StoreContext) => Promise<StoreBackend>;
+  /** For a crash image, the history of the store that it is taken from. */
+  readonly original?: StoreHistory;
+  /** The relay that the first handle connects through, also after a reopen. */
+  readonly relay?: Relay;
+  /** Default: a new directory with a random name. */
+  readonly makeDirectory?: () => string;
+}
+
+/** The implementation of {@link Instance}. */
+export class StoreInstance implements Instance {
+  readonly #owner: StoreOwner;
+  readonly #context: StoreContext;
+  readonly #history: StoreHistory;
+  #backend: StoreBackend | undefined;
+  #relay: Relay | undefined;
+  /** Additional handles opened by `openAgain`. */
+  readonly #others: StoreBackend[] = [];
+
+  constructor(
+    owner: StoreOwner,
+    history: StoreHistory,
+    directory: string,
+    seed: number,
+    onStep?: StepListener,
+  ) {
+    this.#owner = owner;
+    this.#history = history;
+    // Captured now, because a subject may call `step` from any asynchronous context.
+    const scope = currentScope();
+    const step: StoreContext["step"] = (kind = "change") => {
+      noteProgress(scope);
+      onStep?.(this, kind);
+    };
+    this.#context = { directory, seed, step };
+  }
+
+  /** Opens the first handle. Only `left` works before this. */
+  async open({ hook, open, relay }: Opening): Promise<this> {
+    this.#relay = relay;
+    if (open === undefined) return this;
+    this.#backend = await this.#owner.track(this.#history, hook, () => open(this.#firstContext));
+    return this;
+  }
+
+  get relay(): Relay | undefined {
+    return this.#relay;
+  }
+
+  /** The context of the first handle. Other handles and hooks reach the server directly. */
+  get #firstContext(): StoreContext {
+    if (this.#relay === undefined) return this.#context;
+    const { host, port } = this.#relay;
+    return { ...this.#context, endpoint: { host, port } };
+  }
+
+  get backend(): StoreBackend {
+    if (this.#backend === undefined) throw new Error("the store is not open yet");
+    return this.#backend;
+  }
+
+  async reopen(): Promise<StoreBackend> {
+    return await this.#replace("reopen");
+  }
+
+  async openAnew(): Promise<StoreBackend> {
+    return await this.#replace(this.#owner.subject.reopen === undefined ? "open" : "reopen");
+  }
+
+  async openAgain(): Promise<StoreBackend> {
+    const reopen = this.#reopenHook();
+    const other = await this.#owner.track(this.#history, "reopen", () => reopen(this.#context));
+    this.#others.push(other);
+    return other;
+  }
+
+  async crash(): Promise<StoreBackend> {
+    return (await this.left("crash")).backend;
+  }
+
+  async cutPower(): Promise<StoreBackend> {
+    return (await this.left("cutPower")).backend;
+  }
+
+  async left(by: "crash" | "cutPower", onStep?: StepListener): Promise<Instance> {
+    const end = this.#crashHook(by);
+    const opening: Opening = {
+      hook: by,
+      open: (image) => end(this.#context, image),
+      original: this.#history,
+    };
+    return await named(by, this.#owner.openInstance(opening, onStep));
+  }
+
+  async killed(script: Script): Promise<Killed> {
+    const { subject } = this.#owner;
+    const source = sourceOf(subject);
+    if (source === undefined || subject.reopen === undefined)
+      return await this.#crashInProcess(script);
+    await this.backend.close();
+    const acknowledged = await this.#history.hook("writeInChildProcessUntilKilled", [], () =>
+      this.#owner.whileOpen((signal) => killProcess(source, this.#context, script, signal)),
+    );
+    return { acknowledged, open: () => this.reopen().then(() => this) };
+  }
+
+  async fail(): Promise<void> {
+    const { subject } = this.#owner;
+    if (subject.fail === undefined) throw new SkipSignal("the subject has no fail()");
+    await this.#history.hook("fail", [], () => subject.fail?.(this.#context));
+  }
+
+  async disconnect(): Promise<(() => Promise<void>) | void> {
+    const { subject } = this.#owner;
+    const relay = this.#relay;
+    if (subject.disconnect === undefined && relay === undefined)
+      throw new SkipSignal("the subject has no disconnect()");
+    const history = this.#history;
+    const unblock = await history.hook("disconnect", [], () => {
+      relay?.block();
+      return subject.disconnect?.(this.#context);
+    });
+    if (typeof unblock !== "function" && relay === undefined) return;
+    const reconnect = async (): Promise<void> => {
+      relay?.restore();
+      if (typeof unblock === "function") await unblock();
+    };
+    return () => history.hook("reconnect", [], reconnect);
+  }
+
+  recordFault(description: string): void {
+    this.#history.hook("networkFault", [description], () => {});
+  }
+
+  async restart(): Promise<void> {
+    const { subject } = this.#owner;
+    if (subject.restart === undefined) throw new SkipSignal("the subject has no restart()");
+    // The new server outlives the check, and is not its leak.
+    await this.#history.hook("restart", [], () =>
+      runOutsideScopes(() => subject.restart?.(this.#context)),
+    );
+  }
+
+  async rollBackTo(image: Instance, clearsFirst: boolean): Promise<StoreBackend> {
+    const copy = this.#crashHook("crash");
+    const { directory } = this.#context;
+    // Replacing files under an open handle can crash the process, as with a mapped database.
+    if (readdirSync(directory).length > 0)
+      throw new Error("the store keeps files in its directory");
+    if (clearsFirst)
+      await this.#history.hook("cleanup", [], () => this.#owner.subject.cleanup?.(this.#context));
+    const from = (image as StoreInstance).#context;
+    const other = await this.#owner.track(this.#history, "rollBack", () =>
+      copy(from, this.#context),
+    );
+    this.#others.push(other);
+    return other;
+  }
+
+  async compact(): Promise<void> {
+    const { subject } = this.#owner;
+    if (subject.compact === undefined) throw new SkipSignal("the subject has no compact()");
+    await this.#history.hook("compact", [], () => subject.compact?.(this.#context));
+  }
+
+  async outside(): Promise<OutsideWriter> {
+    const { subject } = this.#owner;
+    if (subject.outside !== undefined) {
+      const writer = await subject.outside(this.#context);
+      return {
+        put: (envelope) =>
+          this.#history.hook("outside.put", [envelope], () => writer.put(envelope)),
+        remove: (ref) => this.#history.hook("outside.remove", [ref], () => writer.remove(ref)),
+      };
+    }
+    if (this.backend.capabilities.sharing === "shared")
+      return throughHandle(await this.openAgain(), this.backend);
+    throw new SkipSignal("the subject has no outside(), and the store is not shared");
+  }
+
+  async damage(way: Exclude<keyof Damage, "outdate">, ref: ResourceRef): Promise<void> {
+    await this.#damaged(way, [ref], (damage) => damage[way]?.(this.#context, ref));
+  }
+
+  async outdate(): Promise<void> {
+    await this.#damaged("outdate", [], (damage) => damage.outdate?.(this.#context));
+  }
+
+  async discard(): Promise<void> {
+    for (const backend of [...this.#others, this.backend]) {
+      await backend.close();
+      this.#owner.forget(backend);
+    }
+    await this.#owner.removeDirectory(this.#context.directory);
+  }
+
+  async #replace(way: "open" | "reopen"): Promise<StoreBackend> {
+    const { subject } = this.#owner;
+    const open = way === "open" ? subject.open.bind(subject) : this.#reopenHook();
+    if (this.#backend !== undefined) {
+      await this.#backend.close();
+      this.#owner.forget(this.#backend);
+    }
+    // A write that `close` stopped waiting for may still hold the lock. Retry for a minute.
+    for (let left = this.#owner.calls.hasGivenUp ? 600 : 0; ; left--, await sleep(100)) {
+      const opening = this.#owner.track(this.#history, way, () => open(this.#firstContext));
+      if (left > 0 && BackendError.is((await rejection(opening))?.value, "locked")) continue;
+      return (this.#backend = await named(way, opening));
+    }
+  }
+
+  /** Runs the script in this process and simulates its crash with the subject's `crash` hook. */
+  async #crashInProcess(script: Script): Promise<Killed> {
+    this.#crashHook("crash"); // skips if the hook is missing
+    const answers = script.clients.map(() => 0);
+    let end:
+      | { readonly acknowledged: readonly number[]; readonly left: Promise<Instance> }
+      | undefined;
+    const onAnswer = (client: number): void => void (answers[client] = (answers[client] ?? 0) + 1);
+    const onEnd = (): void => {
+      end = { acknowledged: [...answers], left: this.left("crash") };
+      end.left.catch(() => {}); // `open()` reports the error
+    };
+    await runScript(this.backend, script, onAnswer, onEnd);
+    if (end === undefined) throw new Error("the script finished before its crash point");
+    const { acknowledged, left } = end;
+    return { acknowledged, open: () => left };
+  }
+
+  async #damaged(
+    way: keyof Damage,
+    args: readonly unknown[],
+    action: (damage: Damage) => Promise<void> | undefined,
+  ): Promise<void> {
+    const { damage } = this.#owner.subject;
+    if (damage === undefined) throw new SkipSignal("the subject has no damage");
+    this.#reopenHook();
+    await this.backend.close();
+    const done = action(damage);
+    if (done === undefined) throw new SkipSignal(`the subject's damage has no ${way}()`);
+    await this.#history.hook(`damage.${way}`, args, () => done);
+  }
+
+  #reopenHook(): Subject["open"] {
+    const { subject } = this.#owner;
+    if (subject.reopen === undefined) throw new SkipSignal("the subject has no reopen()");
+    return subject.reopen.bind(subject);
+  }
+
+  #crashHook(by: "crash" | "cutPower"): NonNullable<Subject["crash"]> {
+    const { subject } = this.#owner;
+    const end = subject[by];
+    if (end === undefined) throw new SkipSignal(`the subject has no ${by}()`);
+    return end.bind(subject);
+  }
+}
+
+/** Adds the name of the failed hook to an error. Skips and CannotRunErrors pass through. */
+async function named<T>(way: OpeningHook, opening: Promise<T>): Promise<T> {
+  try {
+    return await opening;
+  } catch (cause) {
+    if (isSkip(cause) || cause instanceof CannotRunError) throw cause;
+    throw new Error(`${way}() failed: ${errorLine(cause)}`, { cause });
+  }
+}

@@ -1,0 +1,43 @@
+/** Builds a subject from a store address, using the plugin's `testing` member. */
+
+import { redactAddress, redactMessage, type StoreLocation } from "@engenho/sdk";
+import { hasScheme, PluginRegistry, type ResolvedAddress } from "@engenho/sdk/plugins";
+import { CannotRunError } from "./cannot-run-error.ts";
+import { errorLine } from "./error-line.ts";
+import { scratchSubject } from "./plugin-subject.ts";
+import type { Subject } from "./subject.ts";
+import { type AddressSource, rememberSource } from "./subject-source.ts";
+
+/**
+ * Every store of the returned subject is a scratch store. The store at the address itself is never
+ * opened, copied to or destroyed. Throws a CannotRunError if the address cannot be tested.
+ */
+export async function addressSubject(source: AddressSource): Promise<Subject> {
+  const { address } = source;
+  const { scheme, plugin, registry } = await resolveAddress(source);
+  const locate = async (text: string): Promise<StoreLocation> => {
+    const resolved = await registry.resolve(text);
+    if (resolved.scheme === scheme) return resolved.location;
+    throw new CannotRunError(
+      `testing.scratch() must return an address that starts with ${scheme}:`,
+    );
+  };
+  const subject: Subject = {
+    ...(await scratchSubject({ scheme, address, testing: plugin.testing, locate })),
+    name: redactAddress(hasScheme(address) ? address : `${scheme}:${address}`).replace(/:$/, ""),
+  };
+  rememberSource(subject, source);
+  return subject;
+}
+
+async function resolveAddress({
+  address,
+  backends,
+}: AddressSource): Promise<ResolvedAddress & { readonly registry: PluginRegistry }> {
+  try {
+    const registry = new PluginRegistry({ backends, from: import.meta.url });
+    return { ...(await registry.resolve(address)), registry };
+  } catch (error) {
+    throw new CannotRunError(redactMessage(errorLine(error), address), { cause: error });
+  }
+}

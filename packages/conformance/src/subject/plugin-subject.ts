@@ -1,0 +1,133 @@
+/** Builds a subject from a plugin's `testing` member. */
+
+import type {
+  BackendPlugin,
+  PluginTesting,
+  ResourceRef,
+  StoreBackend,
+  StoreLocation,
+  TcpEndpoint,
+} from "@engenho/sdk";
+import { CannotRunError } from "./cannot-run-error.ts";
+import { storeName } from "./store-name.ts";
+import type { Damage, StoreContext, Subject } from "./subject.ts";
+
+/** Members of a subject that replace or extend those that a plugin provides. */
+export type ExtraHooks = Partial<Omit<Subject, "damage">> & {
+  /** More ways to corrupt a store. `truncate` must come from here or from the plugin. */
+  readonly damage?: Partial<Damage>;
+};
+
+/** A plugin and the address to test it at. */
+export interface PluginTarget {
+  readonly scheme: string;
+  readonly address: string;
+  readonly testing: PluginTesting | undefined;
+  /** Parses an address of this plugin. */
+  locate(address: string): Promise<StoreLocation>;
+}
+
+/**
+ * Returns the subject that `conformance ADDRESS` uses for this plugin, with extra hooks. Its stores
+ * are scratch stores, at `plugin.testing.scratch(address, storeName(context))`.
+ *
+ * @throws CannotRunError if the plugin cannot create separate scratch stores.
+ * @example
+ * export default await pluginSubject(plugin, "redis://127.0.0.1/test", {
+ *   module: import.meta.url,
+ *   fail: (context) => makeReadOnly(storeName(context)),
+ * });
+ */
+export async function pluginSubject(
+  plugin: BackendPlugin,
+  address: string,
+  { damage: extraDamage, ...hooks }: ExtraHooks = {},
+): Promise<Subject> {
+  const [scheme = address] = address.split(":", 1);
+  const subject = await scratchSubject({
+    scheme,
+    address,
+    testing: plugin.testing,
+    locate: async (text) => plugin.parse(text, { base: process.cwd(), environment: process.env }),
+  });
+  if (extraDamage === undefined) return { ...subject, ...hooks };
+  const { truncate, ...damage } = { ...subject.damage, ...extraDamage };
+  if (truncate === undefined) {
+    throw new CannotRunError("damage needs truncate(); add it there or to the plugin's testing");
+  }
+  return { ...subject, ...hooks, damage: { ...damage, truncate } };
+}
+
+/** The store at the address itself is never opened, copied to or destroyed. */
+export async function scratchSubject(target: PluginTarget): Promise<Subject> {
+  const { scheme, address, testing } = target;
+  if (typeof testing?.scratch !== "function" || typeof testing.destroy !== "function") {
+    throw new CannotRunError(
+      `the plugin for ${scheme}: has no testing.scratch() and testing.destroy(); add them, use a subject file, or for a driver program use --exec`,
+    );
+  }
+  const original = await target.locate(address);
+
+  const scratchNamed = async (name: string): Promise<Scratch> => {
+    const text = testing.scratch(address, name);
+    const location = await target.locate(text);
+    // Stores that exist only in one handle have nothing to destroy, and may share a key.
+    if (location.key === original.key && location.private !== true) {
+      throw new CannotRunError(
+        "testing.scratch() returned the store at the address itself; it must return a separate one",
+      );
+    }
+    return { address: text, location };
+  };
+  const scratchOf = (context: StoreContext): Promise<Scratch> => scratchNamed(storeName(context));
+  const openScratch = async (context: StoreContext, create: boolean): Promise<StoreBackend> => {
+    const { location } = await scratchOf(context);
+    const { endpoint } = context;
+    const options = { create, defaultNamespace: "default", ...(endpoint && { endpoint }) };
+    return await location.open(options);
+  };
+  const open = (context: StoreContext): Promise<StoreBackend> => openScratch(context, true);
+  const crash = async (context: StoreContext, survivor: StoreContext): Promise<StoreBackend> => {
+    // Nothing is awaited before the copy, so that it shows the store at the instant of the call.
+    const from = testing.scratch(address, storeName(context));
+    await testing.copy?.(from, testing.scratch(address, storeName(survivor)));
+    return await open(survivor);
+  };
+  const compact = async (context: StoreContext): Promise<void> =>
+    await testing.compact?.((await scratchOf(context)).address);
+  const restart = async (context: StoreContext): Promise<void> =>
+    await testing.restart?.((await scratchOf(context)).address);
+  const truncate = async (context: StoreContext, ref: ResourceRef): Promise<void> =>
+    await testing.truncate?.((await scratchOf(context)).address, ref);
+
+  const { location: one } = await scratchNamed("conformance-one");
+  const { location: other } = await scratchNamed("conformance-other");
+  // A `scratch` that ignores its name would make the suite fill and destroy one fixed store.
+  if (one.key === other.key && one.private !== true) {
+    throw new CannotRunError("testing.scratch() must return a different store for each name");
+  }
+  return {
+    name: scheme,
+    open,
+    reopen: open,
+    ...(one.private !== true && { openExisting: (context) => openScratch(context, false) }),
+    ...(isEndpoint(one.endpoint) && { endpoint: one.endpoint }),
+    ...(testing.copy !== undefined && { crash }),
+    ...(testing.compact !== undefined && { compact }),
+    ...(testing.restart !== undefined && { restart }),
+    ...(testing.truncate !== undefined && { damage: { truncate } }),
+    ...(testing.manifest !== undefined && { manifest: testing.manifest }),
+    cleanup: async (context) => await testing.destroy((await scratchOf(context)).address),
+  };
+}
+
+interface Scratch {
+  readonly address: string;
+  readonly location: StoreLocation;
+}
+
+/** Plugins and subjects may be written in JavaScript, so their types prove nothing. */
+export function isEndpoint(value: unknown): value is TcpEndpoint {
+  const { host, port } = (value ?? {}) as Partial<TcpEndpoint>;
+  return typeof host === "string" && Number.isInteger(port);
+}

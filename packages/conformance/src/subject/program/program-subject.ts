@@ -1,0 +1,177 @@
+/** Builds a subject from a driver program. Its hooks use only the protocol and signals. */
+
+import { createHash } from "node:crypto";
+import { cpSync, lstatSync } from "node:fs";
+import { mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { basename, join } from "node:path";
+import { BackendError, redactAddress, redactMessage, type StoreBackend } from "@engenho/sdk";
+import { type RunningProgram, startProgram } from "@engenho/sdk/program";
+import { CannotRunError } from "../cannot-run-error.ts";
+import type { StoreContext, Subject } from "../subject.ts";
+import { type ProgramSource, rememberSource } from "../subject-source.ts";
+import { killGroups, whilePaused } from "./process-signals.ts";
+import { splitCommand } from "./split-command.ts";
+import { truncateEntry } from "./truncate-entry.ts";
+
+/** Small, so that stores with few resources have several pages. */
+const FIRST_PAGE_SIZE = 2;
+
+/**
+ * Unbuffered, Python would hide a missing flush, and would lose the rest of a write that a pause
+ * interrupts.
+ */
+const environment = { ...process.env, PYTHONUNBUFFERED: undefined };
+
+/**
+ * The running programs of one subject. A store is identified by its directory, also when it lives
+ * on a server.
+ */
+class Programs {
+  readonly #command: readonly string[];
+  readonly #template: string | undefined;
+  readonly #running = new Map<RunningProgram, string>();
+
+  constructor(command: readonly string[], template: string | undefined) {
+    this.#command = command;
+    this.#template = template;
+  }
+
+  addressOf(directory: string): string {
+    const name = `conformance${createHash("sha256").update(directory).digest("hex").slice(0, 16)}`;
+    return this.#template?.replaceAll("{store}", name) ?? directory;
+  }
+
+  async start(directory: string): Promise<RunningProgram> {
+    const address = this.addressOf(directory);
+    const program = await startProgram({
+      command: this.#command,
+      address,
+      environment,
+      firstPageSize: FIRST_PAGE_SIZE,
+    });
+    this.#running.set(program, directory);
+    void program.ended.then(() => this.#running.delete(program));
+    return program;
+  }
+
+  runningIn(directory: string): readonly RunningProgram[] {
+    return [...this.#running].filter(([, own]) => own === directory).map(([program]) => program);
+  }
+
+  groupsIn(directory: string): readonly number[] {
+    return this.runningIn(directory).map(({ pid }) => pid);
+  }
+
+  /** Starts a program for one action. */
+  async use<Result>(
+    directory: string,
+    action: (program: RunningProgram) => Promise<Result>,
+  ): Promise<Result> {
+    const program = await this.start(directory);
+    try {
+      return await action(program);
+    } finally {
+      await program.driver.close();
+    }
+  }
+}
+
+/** Throws a CannotRunError if the program cannot open a store. */
+export async function programSubject(source: ProgramSource): Promise<Subject> {
+  const { exec, template } = source;
+  if (process.platform === "win32") {
+    throw new CannotRunError(
+      "--exec pauses and kills process groups, which Windows lacks: run it in WSL or a container",
+    );
+  }
+  const command = splitCommand(exec);
+  if (!command?.[0]) throw new CannotRunError("--exec needs a command, with every quote closed");
+  if (template?.includes("{store}") === false) {
+    throw new CannotRunError(
+      "--address must contain {store}, which the suite replaces with the name of each test store",
+    );
+  }
+  const programs = new Programs(command, template);
+  const methods =
+    template === undefined ? new Set<string>() : await probeMethods(programs, template);
+
+  const open = async ({ directory }: StoreContext): Promise<StoreBackend> => {
+    const program = await programs.start(directory);
+    return await program.openBackend();
+  };
+  const copyDirectory = (
+    { directory }: StoreContext,
+    survivor: StoreContext,
+  ): Promise<StoreBackend> => {
+    whilePaused(programs.groupsIn(directory), () => {
+      cpSync(directory, survivor.directory, {
+        recursive: true,
+        verbatimSymlinks: true,
+        filter: isCopyable,
+      });
+    });
+    return open(survivor);
+  };
+  const copyOnServer = async (
+    { directory }: StoreContext,
+    survivor: StoreContext,
+  ): Promise<StoreBackend> => {
+    const copy = (program: RunningProgram): Promise<void> =>
+      program.request("copy", { to: programs.addressOf(survivor.directory) });
+    // A second process could not open an exclusive store.
+    const [running] = programs.runningIn(directory);
+    await (running === undefined ? programs.use(directory, copy) : copy(running));
+    return await open(survivor);
+  };
+
+  const subject: Subject = {
+    name: `driver program ${command.map((word) => basename(redactWord(word))).join(" ")}`,
+    open,
+    reopen: open,
+    ...(template === undefined && { crash: copyDirectory }),
+    ...(methods.has("copy") && { crash: copyOnServer }),
+    ...(methods.has("destroy") && {
+      cleanup: ({ directory }) =>
+        programs.use(directory, (program) => program.request("destroy", {})),
+    }),
+    kill: ({ directory }) => killGroups(programs.groupsIn(directory)),
+    async fail({ directory }) {
+      const running = programs.runningIn(directory);
+      killGroups(programs.groupsIn(directory));
+      await Promise.all(running.map(({ ended }) => ended));
+    },
+    damage: {
+      truncate: ({ directory }, ref) =>
+        programs.use(directory, ({ driver }) => truncateEntry(driver, ref, directory)),
+    },
+  };
+  rememberSource(subject, source);
+  return subject;
+}
+
+/** Masks `--password=…` and the passwords of URLs. */
+export function redactWord(word: string): string {
+  return redactAddress(` ${word}`).slice(1);
+}
+
+/** Sockets and FIFOs hold no data, and cannot be copied. */
+function isCopyable(path: string): boolean {
+  const stats = lstatSync(path);
+  return !stats.isSocket() && !stats.isFIFO();
+}
+
+/** Opens one store to learn which optional methods the program has. */
+async function probeMethods(programs: Programs, template: string): Promise<ReadonlySet<string>> {
+  const directory = await mkdtemp(join(tmpdir(), "engenho-program-"));
+  try {
+    return await programs.use(directory, async (program) => {
+      if (program.methods.has("destroy")) await program.request("destroy", {});
+      return program.methods;
+    });
+  } catch (cause) {
+    throw new CannotRunError(redactMessage(BackendError.from(cause).reason, template), { cause });
+  } finally {
+    await rm(directory, { recursive: true });
+  }
+}
