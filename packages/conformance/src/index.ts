@@ -33,8 +33,8 @@ export type {
 export type { WatchRule, WatchViolation } from "./checks/watches/watch-violation.ts";
 export type { Script, ScriptApply, ScriptCall, ScriptDelete } from "./stores/kill/script.ts";
 export { currentRequirement } from "./stores/leaks/requirement-scope.ts";
-export type { FailureKind } from "./run/findings.ts";
-export type { RequirementOutcome } from "./run/outcome.ts";
+export type { FailureKind } from "./verdict/report.ts";
+export type { RequirementOutcome } from "./verdict/outcome.ts";
 export type { RunEvent } from "./run/run-subject.ts";
 export { runSuite, type RunOptions } from "./run/run-suite.ts";
 export { type ExtraHooks, pluginSubject } from "./subject/plugin-subject.ts";
@@ -68,7 +68,7 @@ export {
   type SubjectReport,
   type TracedCall,
 } from "./verdict/report.ts";
-export { isUndecided } from "./report/wording.ts";
+export { isUndecided } from "./verdict/verdict.ts";
 export { writeReports } from "./report/write-reports.ts";
 export { requirements } from "./requirements/index.ts";
 export type { Profile, Requirement } from "./requirements/requirement.ts";

@@ -1,7 +1,8 @@
 import { createInMemoryBackend } from "@engenho/sdk";
 import { describe, expect, test } from "vitest";
+import { StoreHistory } from "../src/stores/history/call-history.ts";
 import { CallLog } from "../src/stores/timing/call-log.ts";
-import { fakeBackend, fakeSubject, runAll, requirement } from "./support/fake-backend.ts";
+import { fakeBackend, fakeSubject, requirement, runAll } from "./support/fake-backend.ts";
 
 const never = (): Promise<never> => new Promise(() => {});
 const manifest = (name: string): Uint8Array =>
@@ -67,7 +68,9 @@ test("a close that waits for a call names that call", async () => {
 
 test("observing a backend changes neither its promises nor its errors, even if it is frozen", async () => {
   const backend = Object.freeze(await createInMemoryBackend());
-  const observed = new CallLog().observe(backend);
+  const log = new CallLog();
+  const store = new StoreHistory(log.history, "directory");
+  const observed = log.observe(backend, store, store.start("open", "open", []));
   expect(observed.capabilities).toBe(backend.capabilities);
   expect(observed.apply).toBe(observed.apply);
   await observed.apply("json", manifest("x"));

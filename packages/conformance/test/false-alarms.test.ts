@@ -105,9 +105,21 @@ test("a call that times out while another check's hook blocks the process does n
   });
 });
 
+test("the only check of a run is also repeated if the process was blocked", async () => {
+  let calls = 0;
+  const snapshot = async (): Promise<Uint8Array> => {
+    if (calls++ > 0) return new Uint8Array();
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1_000);
+    throw new BackendError("timeout", "no reply within 500 ms");
+  };
+  const subject = fakeSubject({ open: async () => fakeBackend({ snapshot }) });
+  const report = await runOne(async ({ backend }) => void (await backend.snapshot()), subject);
+  expect(report.status).toBe("passed");
+});
+
 test.each([
   ["a timeout while the whole server stalls is not", 1, "hangs", "passed"],
-  ["a stall that the check causes every time is", Infinity, "hangs", "failed"],
+  ["a stall that recurs alone is inconclusive, and not", Infinity, "hangs", "skipped"],
   ["a wrong answer before such a stall is", 1, "is wrong", "failed"],
   ["a leak before such a stall is", 1, "leaks", "failed"],
 ])("%s a failure", async (_, stalls, check, status) => {

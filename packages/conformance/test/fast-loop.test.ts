@@ -6,15 +6,15 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { renderReport } from "../src/report/formats.ts";
-import { isConformant, type Report } from "../src/verdict/report.ts";
 import { verdictOf } from "../src/report/wording.ts";
 import { requirements } from "../src/requirements/index.ts";
-import { resolveSettings } from "../src/stores/check-settings.ts";
 import { inProcessExecutor } from "../src/run/executor.ts";
 import { runSuite, runSuiteOn } from "../src/run/run-suite.ts";
-import { basicIds, schedule, sleepingIds, slowIds } from "../src/run/schedule.ts";
-import { splittable } from "../src/checks/splittable.ts";
-import { fakeBackend, fakeSubject, runAll, requirement } from "./support/fake-backend.ts";
+import { schedule } from "../src/run/schedule.ts";
+import type { CheckContext } from "../src/stores/check-context.ts";
+import { resolveSettings } from "../src/stores/check-settings.ts";
+import { isConformant, type Report } from "../src/verdict/report.ts";
+import { fakeBackend, fakeSubject, requirement, runAll } from "./support/fake-backend.ts";
 import { runCommand } from "./support/run-command.ts";
 
 const pass = (): void => {};
@@ -25,7 +25,7 @@ const hang = (): Promise<never> => new Promise(() => {});
 
 describe("the schedule", () => {
   test("runs every short requirement before any stress requirement", () => {
-    const tasks = schedule(requirements, resolveSettings({}).lives, { split: false });
+    const tasks = schedule(requirements.map((each) => ({ requirement: each })));
     const isStress = tasks
       .filter((task) => !task.requirement.runsAlone)
       .map((task) => task.requirement.isBroad === true);
@@ -33,22 +33,17 @@ describe("the schedule", () => {
     expect(tasks).toHaveLength(requirements.length);
   });
 
-  test("names only requirements that exist", () => {
-    const ids = requirements.map(({ id }) => id);
-    expect(ids).toEqual(expect.arrayContaining([...sleepingIds, ...basicIds, ...slowIds]));
-  });
-
   test.each([
     ["runs each scenario once", undefined, [0, 1, 2, 3], "passed"],
     ["drops the remaining scenarios after a failure", 1, [0, 1], "failed"],
   ])("with split scenarios, it %s", async (_, failing, expected, status) => {
     const ran: (number | undefined)[] = [];
-    const check = splittable(
-      async ({ lives }) => {
+    const check = Object.assign(
+      async ({ lives }: CheckContext) => {
         ran.push(lives?.scenario);
         if (lives?.scenario === failing) fail();
       },
-      () => 4,
+      { parts: 4 },
     );
     const executor = { ...inProcessExecutor(resolveSettings({}), 1), splitsScenarios: true };
     const suite = [requirement("T-1", pass, { check })];

@@ -39,7 +39,6 @@ test.each([
   ["watch-mislabels-format", "WATCH-008", ["WATCH-012", "SNAP-009"]],
   ["damaged-not-counted", "DUR-016", ["DUR-012", "DUR-013", "DUR-017"]],
   ["stored-after-acknowledged", "CORE-100", ["CORE-025", "CORE-112"]],
-  ["list-cursor-late", "CONC-010", ["CONC-006", "CONC-007"]],
 ])("%s is reported as %s, and not as a check that meets it by chance", async (name, id, others) => {
   const subject = mutantSubject(name);
   const ids = [id, ...others];

@@ -9,17 +9,17 @@ import {
   type WatchEvent,
 } from "@engenho/sdk";
 import { describe, expect, test } from "vitest";
-import type { CheckContext } from "../src/stores/check-context.ts";
-import type { Subject } from "../src/subject/subject.ts";
+import { assertEqual } from "../src/checks/assertions.ts";
+import { eventually } from "../src/checks/eventually.ts";
+import { recordWatch } from "../src/checks/watch-recorder.ts";
 import { runSuite } from "../src/run/run-suite.ts";
+import type { CheckContext } from "../src/stores/check-context.ts";
 import { nextTurn } from "../src/stores/timing/next-turn.ts";
 import { withResultTimeout } from "../src/stores/timing/result-timeout.ts";
-import { eventually } from "../src/checks/eventually.ts";
-import { assertEqual } from "../src/checks/assertions.ts";
-import { recordWatch } from "../src/checks/watch-recorder.ts";
+import type { Subject } from "../src/subject/subject.ts";
 import { isConformant } from "../src/verdict/report.ts";
-import { isUndecided } from "../src/report/wording.ts";
-import { fakeBackend, fakeSubject, runAll, runOne, requirement } from "./support/fake-backend.ts";
+import { isUndecided } from "../src/verdict/verdict.ts";
+import { fakeBackend, fakeSubject, requirement, runAll, runOne } from "./support/fake-backend.ts";
 
 const never = (): Promise<never> => new Promise(() => {});
 const later = (milliseconds: number): Promise<void> =>
@@ -148,7 +148,7 @@ describe("on a slow machine", () => {
 
   test("a close that hangs is inconclusive, but any other problem is still a failure", async () => {
     let closes = 0;
-    const close = (): Promise<void> => (++closes % 2 === 1 ? Promise.resolve() : never());
+    const close = (): Promise<void> => (++closes % 3 === 1 ? Promise.resolve() : never());
     const subject = backendWith({ close });
     expect(await runOne(() => {}, subject, options)).toMatchObject({
       notJudged: true,

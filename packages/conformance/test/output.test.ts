@@ -49,6 +49,8 @@ describe("the summary", () => {
       "    cannot be seen from here",
       "  known failure T-4 MUST title of T-4",
       "    the author knows: as listed",
+      "  cut short by known failures, so they may hide other bugs: T-4",
+      "  to accept these failures for now, add: --known-failure T-2",
       "",
       "subject  profile  result          passed  failed  skipped  known failures",
       "fake     core     not-conformant       1       1        1               1",
@@ -92,6 +94,7 @@ test("failures from the same place are shown once, with the ids of the others", 
     "  failed T-5 MUST title of T-5",
     "    another line",
     "    conformance ./my.ts --filter T-5 --seed 5",
+    "  to accept these failures for now, add: --known-failure T-0,T-5",
   ]);
 });
 
@@ -112,6 +115,7 @@ test("a provisional failure is marked as such, and not grouped with a binding on
     "    falls short",
     "    provisional: does not affect the verdict until the next major version",
     "    conformance ./my.ts --filter T-1 --seed 5",
+    "  to accept these failures for now, add: --known-failure T-2",
   ]);
 });
 

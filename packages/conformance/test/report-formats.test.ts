@@ -2,10 +2,10 @@ import { mkdtemp, readdir, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { profiles } from "../src/run/select-requirements.ts";
-import { reportFormats, renderReport } from "../src/report/formats.ts";
-import type { Report, RequirementReport, SubjectReport } from "../src/verdict/report.ts";
+import { renderReport, reportFormats } from "../src/report/formats.ts";
 import { writeReports } from "../src/report/write-reports.ts";
+import { profiles } from "../src/requirements/requirement.ts";
+import type { Report, RequirementReport, SubjectReport } from "../src/verdict/report.ts";
 import { sampleReport } from "./support/sample-report.ts";
 
 const statuses = ["failed", "skipped", "known-failure", "passed", undefined] as const;

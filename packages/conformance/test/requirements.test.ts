@@ -55,3 +55,8 @@ test("fixes are complete sentences", () => {
   const ill = requirements.filter(({ fix }) => fix !== undefined && !sentence.test(fix));
   expect(ill.map(({ id }) => id)).toEqual([]);
 });
+
+test("`reliesOn` names only requirements that exist", () => {
+  const named = requirements.flatMap(({ reliesOn = [] }) => reliesOn);
+  expect(requirements.map(({ id }) => id)).toEqual(expect.arrayContaining(named));
+});

@@ -8,13 +8,9 @@ import {
   wrapBackend,
 } from "@engenho/sdk";
 import { expect, test } from "vitest";
+import { diskStore } from "../mutants/subjects/disk-store.ts";
 import { rejection } from "../src/checks/assertions.ts";
 import { applyNamed } from "../src/checks/fixtures/apply-manifests.ts";
-import { requirements, type StoreContext, wrapSubject } from "../src/index.ts";
-import { diskStore } from "../mutants/subjects/disk-store.ts";
-import { assertRunnerContext } from "../src/stores/check-context.ts";
-import { nextTurn } from "../src/stores/timing/next-turn.ts";
-import { afterTimeJump } from "../src/stores/timing/time-jump.ts";
 import {
   applyMany,
   corruptAndRepair,
@@ -33,9 +29,12 @@ import { Random } from "../src/checks/scenarios/random.ts";
 import { describeReference } from "../src/checks/scenarios/references.ts";
 import { Scenario } from "../src/checks/scenarios/scenario.ts";
 import { variation } from "../src/checks/scenarios/scripts.ts";
-import inMemory from "../subjects/in-memory.ts";
-import { runAll, requirement } from "./support/fake-backend.ts";
+import { requirements, type StoreContext, wrapSubject } from "../src/index.ts";
+import { nextTurn } from "../src/stores/timing/next-turn.ts";
+import { afterTimeJump } from "../src/stores/timing/time-jump.ts";
+import { requirement, runAll } from "./support/fake-backend.ts";
 import { laggingHandles } from "./support/unusual/lagging-handles.ts";
+import inMemory from "../subjects/in-memory.ts";
 
 /** Drops the last byte of a resource that was deleted and recreated. */
 function forgetful(backend: StoreBackend): StoreBackend {
@@ -95,7 +94,6 @@ test("random choices depend only on the seed", () => {
 
 test("a reader expects no event for a version that is identical to the one it has", async () => {
   const check = requirement("WATCH-034", async (context) => {
-    assertRunnerContext(context);
     const random = new Random(1);
     const life = await Scenario.begin(context, random);
     const ref = life.ref(random);

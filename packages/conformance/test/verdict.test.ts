@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
-import { runSuite } from "../src/run/run-suite.ts";
-import { kitVersion } from "../src/run/kit-version.ts";
-import { isProvisional } from "../src/verdict/provisional.ts";
-import { isConformant } from "../src/verdict/report.ts";
 import type { Requirement } from "../src/requirements/requirement.ts";
-import { fakeSubject, runAll, runOne, requirement } from "./support/fake-backend.ts";
+import { isProvisional } from "../src/run/describe-requirement.ts";
+import { kitVersion } from "../src/run/kit-version.ts";
+import { runSuite } from "../src/run/run-suite.ts";
+import { isConformant } from "../src/verdict/report.ts";
+import { fakeSubject, requirement, runAll, runOne } from "./support/fake-backend.ts";
 
 const passing = (id: string, parts?: Partial<Requirement>) => requirement(id, () => {}, parts);
 const failing = (id: string, parts?: Partial<Requirement>) =>

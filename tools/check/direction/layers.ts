@@ -39,8 +39,30 @@ const nodeOnly = [
   "sdk/internal",
 ];
 
-/** What the rest of conformance (command, vitest entry) builds on. */
-const judging = ["conformance/requirements", "conformance/harness", "conformance/report"];
+/** The folders of the suite. Each imports only those before it. */
+const suiteFolders = [
+  "subject",
+  "stores",
+  "checks",
+  "requirements",
+  "verdict",
+  "run",
+  "report",
+  "interop",
+  "vitest",
+];
+const suite = suiteFolders.map((folder) => `conformance/${folder}`);
+
+function suiteLayer(folder: string, index: number): Layer {
+  return {
+    name: `conformance/${folder}`,
+    files: new RegExp(`^packages/conformance/src/${folder}/`),
+    // A verdict follows from recorded facts alone, so it cannot reach a store or a timer.
+    uses: folder === "verdict" ? ["conformance/requirements"] : suite.slice(0, index),
+    packages: [SDK],
+    node: folder !== "requirements" && folder !== "verdict",
+  };
+}
 
 function sdkLayer(name: string, uses: readonly string[]): Layer {
   const files = new RegExp(`^packages/sdk/src/${name}/`);
@@ -79,32 +101,11 @@ export const layers: readonly Layer[] = [
     packages: [SDK, TESTBED],
     node: true,
   },
-  {
-    // Requirements use only the contract, so that they run wherever a backend does.
-    name: "conformance/requirements",
-    files: /^packages\/conformance\/src\/requirements\//,
-    uses: ["conformance/harness"],
-    packages: [SDK],
-    node: false,
-  },
-  {
-    name: "conformance/harness",
-    files: /^packages\/conformance\/src\/(?:subject|stores|checks|verdict|run)\//,
-    uses: ["conformance/requirements", "conformance/report"],
-    packages: [SDK],
-    node: true,
-  },
-  {
-    name: "conformance/report",
-    files: /^packages\/conformance\/src\/report\//,
-    uses: ["conformance/requirements", "conformance/harness"],
-    packages: [SDK],
-    node: true,
-  },
+  ...suiteFolders.map(suiteLayer),
   {
     name: "conformance",
     files: /^packages\/conformance\/src\//,
-    uses: judging,
+    uses: suite,
     // The backends are optional peers, which `conformance ADDRESS` loads by name.
     packages: [
       SDK,
@@ -117,7 +118,7 @@ export const layers: readonly Layer[] = [
   {
     name: "conformance tests",
     files: /^packages\/conformance\//,
-    uses: ["conformance", ...judging],
+    uses: ["conformance", ...suite],
     packages: [SDK, CONFORMANCE],
     node: true,
   },

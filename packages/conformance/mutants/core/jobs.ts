@@ -27,7 +27,7 @@ export const jobMutants: readonly Mutant[] = [
     breaks: ["CORE-038"],
     says: /apply of .*nested/,
     make: reading((ref, text) => {
-      const namespace = /^ *namespace = "(wrong)"/m.exec(text)?.[1];
+      const namespace = /^ {3,}namespace = "([\w-]+)"/m.exec(text)?.[1];
       return namespace === undefined ? ref : { ...ref, namespace };
     }),
   },
@@ -140,11 +140,9 @@ function evaluating(argument: string): Make {
   const isExpression = new RegExp(`^ *${argument} = (?:[^"\\n].*|.*[$%]\\{.*|.* [?] .*)$`, "m");
   return withReference((body, reached) => {
     const text = new TextDecoder().decode(body);
-    const expression = isExpression.exec(text)?.[0];
-    if (expression === undefined || !text.startsWith('job "evaluated"'))
-      return nomadHcl.reference(body);
+    if (!isExpression.test(text)) return nomadHcl.reference(body);
     reached();
-    return { kind: "Job", name: "evaluated" };
+    return nomadHcl.reference(new TextEncoder().encode(text.replace(isExpression, "")));
   });
 }
 

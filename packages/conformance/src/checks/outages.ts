@@ -1,13 +1,13 @@
 /** Helpers for checks that break a handle's connection. */
 
 import { BackendError, type StoreBackend } from "@engenho/sdk";
-import type { Instance } from "../stores/check-context.ts";
-import { formatDuration } from "../stores/timing/deadline.ts";
-import { causeChain, errorLine } from "../subject/error-line.ts";
+import type { Store } from "../stores/context.ts";
 import { noteProgress } from "../stores/leaks/requirement-scope.ts";
+import { formatDuration } from "../stores/timing/deadline.ts";
 import { hitLimit, recoveryTimeoutMs } from "../stores/timing/result-timeout.ts";
-import { wait } from "./scenarios/pause.ts";
+import { causeChain, errorLine } from "../subject/error-line.ts";
 import { fail, isOutage } from "./assertions.ts";
+import { wait } from "./scenarios/pause.ts";
 
 /** Repeats a call while it rejects with an error that may pass, for as long as `--timeout`. */
 export async function retryUntilRecovered<T>(
@@ -46,7 +46,7 @@ export function isLocked(error: unknown): boolean {
 }
 
 /** Reopens a store after a fault. The system may need a moment to release the old handle's lock. */
-export function reopenAfterFault(store: Instance): Promise<StoreBackend> {
+export function reopenAfterFault(store: Store): Promise<StoreBackend> {
   return retryUntilRecovered(
     "after a broken connection, the store could not be reopened",
     () => store.reopen(),

@@ -6,6 +6,8 @@ import { causeChain } from "../subject/error-line.ts";
 interface Attributed extends Error {
   /** The id of the requirement that the failed assertion enforces. */
   violates?: string | undefined;
+  /** The id of a requirement whose bug cannot be the cause. */
+  rulesOut?: string | undefined;
 }
 
 /** Sets the error's requirement, unless an inner assertion has. Returns the error. */
@@ -32,4 +34,19 @@ export function enforcing<T>(id: string | undefined, assertions: () => T): T {
 export function violatedBy(error: unknown): string | undefined {
   const chain: readonly Attributed[] = causeChain(error);
   return chain.find(({ violates }) => violates !== undefined)?.violates;
+}
+
+/** Runs assertions whose failure a bug against this requirement would not explain. */
+export function rulingOut(id: string | undefined, assertions: () => void): void {
+  try {
+    assertions();
+  } catch (error) {
+    throw Object.assign(error as Error, { rulesOut: id });
+  }
+}
+
+/** The requirement that an error or one of its causes rules out. */
+export function ruledOutBy(error: unknown): string | undefined {
+  const chain: readonly Attributed[] = causeChain(error);
+  return chain.find(({ rulesOut }) => rulesOut !== undefined)?.rulesOut;
 }

@@ -59,12 +59,17 @@ export async function recordFailures(report: Report): Promise<void> {
   }
 }
 
-function fileOf({ module, address, program }: Target): string {
+function fileOf(target: Target): string {
+  return `${cachePathOf(target)}.json`;
+}
+
+/** What the paths of a target's files in the cache start with. */
+export function cachePathOf({ module, address, program }: Target): string {
   // An address may be a relative path, so the working directory is part of its identity.
   const identity =
     module === undefined ? `${process.cwd()} ${address ?? program?.join(" ")}` : resolve(module);
   const name = createHash("sha256").update(identity).digest("hex").slice(0, 16);
-  return join(cacheDirectory(), "engenho-conformance", `${name}.json`);
+  return join(cacheDirectory(), "engenho-conformance", name);
 }
 
 /** `XDG_CACHE_HOME` if it is set, else the project's `node_modules/.cache`, else `~/.cache`. */

@@ -3,13 +3,13 @@
 import { availableParallelism } from "node:os";
 import { UsageError } from "@engenho/sdk/internal";
 import { type ReportFormat, reportFormats } from "../report/formats.ts";
-import type { Profile } from "../requirements/requirement.ts";
-import { profiles } from "../run/select-requirements.ts";
+import { requirements } from "../requirements/index.ts";
+import { type Profile, profiles } from "../requirements/requirement.ts";
+import { defaultMaxHandles, leastMaxHandles } from "../run/admission.ts";
+import { thoroughSeconds } from "../stores/check-settings.ts";
 import type { ProgramSource } from "../subject/subject-source.ts";
 import { integer, milliseconds, profileNamed, readOptions } from "./read-options.ts";
 import { subcommandHelp } from "./subcommands.ts";
-import { defaultMaxHandles, leastMaxHandles } from "../run/admission.ts";
-import { requirements } from "../requirements/index.ts";
 
 /** The parsed command line. Undefined means that the option was not given. */
 export interface Arguments {
@@ -25,6 +25,9 @@ export interface Arguments {
   readonly failed: boolean;
   /** The ids of `--known-failure`, with a reason for the report. */
   readonly knownFailures: Readonly<Record<string, string>> | undefined;
+  readonly knownFlaky: readonly string[] | undefined;
+  readonly keep: boolean;
+  readonly removeKept: boolean;
   readonly bail: boolean;
   readonly workers: number | undefined;
   readonly concurrency: number | undefined;
@@ -53,51 +56,58 @@ Tests backends against the store contract. Give a module that exports a subject,
 such as ./data or redis://localhost. An address is tested in scratch stores, which are removed
 afterwards. The store at the address itself is not touched.
 
+Everyday options:
+  --quick               every requirement, but few and small scenarios; other sizes override it
+  --filter TEXT         only requirements with TEXT in their id or title; /…/ is a regular expression
+  --failed              only requirements that failed when they last ran, with the same seed
+  --bail                stop at the first failure
+  --keep                leave the stores of failed checks, and print where they are
+  --verbose             print every result, and the stacks and all calls of failures
+
 Subcommands (each has --help):
 ${subcommandHelp}
 
-Driver programs, in any language:
+In CI:
+  --full                more random cases and kill tests (default: on if CI=true, unless --no-full)
+  --thorough            varied and larger scenarios, for two minutes per stress requirement
+  --known-failure IDS   accept the bugs that these requirements find (repeatable, or with commas),
+                        and exit with 0 if only known failures remain
+  --known-flaky IDS     the same, for requirements that may also pass
+  --report DIR          write conformance.html, .md, .xml (JUnit), .json, badge.svg and badge.json
+  --format NAME         write only this format (repeatable): ${reportFormats.join(", ")}
+
+Plugins and driver programs:
+  --backend SCHEME=MOD  load the plugin for an address's scheme from MOD (also ENGENHO_BACKENDS)
   --exec "COMMAND"      test this program; no shell is used. Do not run it as root
   --address TEMPLATE    for stores on a server: their address, with {store} for each store's name
 
 Selecting:
   --profile NAME        only this profile (repeatable): ${profiles.join(", ")}
-  --filter TEXT         only requirements with TEXT in their id or title; /…/ is a regular expression
   --skip TEXT           leave out requirements that match TEXT (repeatable)
-  --failed              only requirements that failed when they last ran, with the same seed
-  --list                print the selected requirements and exit
+  --seed N              the seed of all random choices (default: 1)
+  --scenario STEPS      replay one scenario, as a failure printed it
 
-Running:
-  --bail                stop at the first failure
-  --known-failure IDS   accept the bugs that these requirements find (repeatable, or with commas),
-                        and exit with 0 if only known failures remain
+Limits:
   --workers N|auto      run checks in N processes, each of which imports the subject
                         (default: 1 for modules, otherwise auto)
-  --concurrency N       run up to N checks at once, over all workers (default: 8)
+  --concurrency N       run up to N checks at once (default: 8, shared among the workers and
+                        rounded up, with at least 2 for each)
   --max-handles N       the most open handles and running hooks at once, over all workers
-                        (default: ${defaultMaxHandles}; a check needs 2 or more)
-  --backend SCHEME=MOD  load the plugin for an address's scheme from MOD (also ENGENHO_BACKENDS)
-  --timeout S           seconds that a check may go without progress (default: 30; 60 at full size)
+                        (default: ${defaultMaxHandles}; at least ${leastMaxHandles})
+  --timeout S           seconds that a check may go without progress (default: 30; 60 at full size);
+                        one result, such as a watch event, gets a sixth of that, and at least 5
 
-Size:
-  --seed N              the seed of all random choices (default: 1)
-  --quick, --no-quick   every requirement, but few and small scenarios; other sizes override it
-  --full, --no-full     more random cases and kill tests (default: on if CI=true)
-  --thorough            run varied and larger scenarios for two minutes
-  --scenario-seconds S  the same for S seconds; below 10, run only a few small ones
-  --scenario STEPS      replay one scenario, as a failure printed it
-  --lives S             the same as --scenario-seconds
-  --life STEPS          the same as --scenario
-
-Output:
-  --report DIR          write conformance.html, .md, .xml (JUnit), .json, badge.svg and badge.json
-  --format NAME         write only this format (repeatable): ${reportFormats.join(", ")}
-  --verbose             print every result, and the stacks and all calls of failures
+Instead of a run:
+  --list                print the selected requirements
+  --remove-kept         remove the stores that --keep left for this subject or address
   --version             print the version of the suite
   --help                print this
 
+Also accepted: --no-quick, --scenario-seconds S (or --lives S), and --life for --scenario.
+
 Exit status: 0 conformant; 1 not conformant; 2 the suite could not run, or is inconclusive;
-130 interrupted; 137 the subject blocked the event loop for ten times --timeout.`;
+130 interrupted; 137 the subject blocked the event loop for ten times --timeout.
+As "engenho test": 0 conformant; 3 not conformant; 1 the suite did not finish.`;
 
 const options = {
   profile: { type: "string", multiple: true },
@@ -105,6 +115,9 @@ const options = {
   skip: { type: "string", multiple: true },
   failed: { type: "boolean" },
   "known-failure": { type: "string", multiple: true },
+  "known-flaky": { type: "string", multiple: true },
+  keep: { type: "boolean" },
+  "remove-kept": { type: "boolean" },
   bail: { type: "boolean" },
   workers: { type: "string" },
   concurrency: { type: "string" },
@@ -160,7 +173,7 @@ export function parseArguments(args: readonly string[]): Arguments {
   }
   if (values.skip?.includes("")) throw new UsageError("--skip needs a non-empty pattern");
   const budgetFlag = values.lives === undefined ? "scenario-seconds" : "lives";
-  const budget = values[budgetFlag] ?? (values.thorough ? "120" : undefined);
+  const budget = values[budgetFlag] ?? (values.thorough ? String(thoroughSeconds) : undefined);
   const scenarioFlag = values.life === undefined ? "scenario" : "life";
   const scenario = values[scenarioFlag];
   return {
@@ -173,6 +186,9 @@ export function parseArguments(args: readonly string[]): Arguments {
     skip: values.skip,
     failed: values.failed ?? false,
     knownFailures: values["known-failure"] && knownFailuresOf(values["known-failure"]),
+    knownFlaky: values["known-flaky"] && requirementIds("--known-flaky", values["known-flaky"]),
+    keep: values.keep ?? false,
+    removeKept: values["remove-kept"] ?? false,
     bail: values.bail ?? false,
     workers: values.workers === undefined ? undefined : workerCount(values.workers),
     concurrency: countOf("--concurrency", values.concurrency, 1),
@@ -192,13 +208,15 @@ export function parseArguments(args: readonly string[]): Arguments {
 }
 
 function knownFailuresOf(lists: readonly string[]): Record<string, string> {
+  const ids = requirementIds("--known-failure", lists);
+  return Object.fromEntries(ids.map((id) => [id, "accepted by --known-failure"]));
+}
+
+function requirementIds(option: string, lists: readonly string[]): string[] {
   const ids = lists.flatMap((list) => list.split(",")).map((id) => id.trim().toUpperCase());
   const unknown = ids.find((id) => !requirements.some((each) => each.id === id));
-  if (unknown !== undefined)
-    throw new UsageError(
-      `--known-failure "${unknown}" is not a requirement; --list prints the ids`,
-    );
-  return Object.fromEntries(ids.map((id) => [id, "accepted by --known-failure"]));
+  if (unknown === undefined) return ids;
+  throw new UsageError(`${option} "${unknown}" is not a requirement; --list prints the ids`);
 }
 
 function countOf(option: string, text: string | undefined, least: number): number | undefined {

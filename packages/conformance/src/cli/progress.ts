@@ -1,12 +1,12 @@
 /** Shows a run's progress: each failure as it happens, and a status line or periodic log lines. */
 
-import { causeOf } from "../report/failure-groups.ts";
-import type { RequirementReport } from "../verdict/report.ts";
-import { outcomeOf, outcomeWords } from "../report/wording.ts";
+import { rootCauseOf } from "../report/failure-groups.ts";
+import { outcomeWords } from "../report/wording.ts";
 import type { Executor } from "../run/executor.ts";
-import type { RequirementOutcome } from "../run/outcome.ts";
 import type { RunEvent } from "../run/run-subject.ts";
 import type { Task } from "../run/schedule.ts";
+import { outcomeOf, type RequirementOutcome } from "../verdict/outcome.ts";
+import type { RequirementReport } from "../verdict/report.ts";
 import type { Terminal } from "./terminal.ts";
 
 export interface Progress {
@@ -82,8 +82,8 @@ export function createProgress(
     const own = inSetUp === true ? `while preparing ${id}` : id;
     const ids = violates === id ? own : `${violates} (found by ${id})`;
     const head = `${subject}: ${paint.red("failed")} ${ids}`;
-    const cause = causeOf(report, shown);
-    const first = shown.find((each) => causeOf(each, shown) === cause);
+    const cause = rootCauseOf(report, shown);
+    const first = shown.find((each) => rootCauseOf(each, shown) === cause);
     shown.push(report);
     if (first !== undefined) return terminal.line(`${head} (same cause as ${first.id})`);
     terminal.line(`${head} ${report.message}`);
@@ -103,6 +103,7 @@ export function createProgress(
   return {
     stop,
     follow: (executor) => ({
+      settings: executor.settings,
       processes: executor.processes,
       concurrency: executor.concurrency,
       splitsScenarios: executor.splitsScenarios,

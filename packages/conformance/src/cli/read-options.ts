@@ -2,8 +2,7 @@
 
 import { parseArgs, type ParseArgsOptionsConfig } from "node:util";
 import { UsageError } from "@engenho/sdk/internal";
-import { profiles } from "../run/select-requirements.ts";
-import type { Profile } from "../requirements/requirement.ts";
+import { type Profile, profiles } from "../requirements/requirement.ts";
 
 /** Calls Node's `parseArgs`, and turns its errors into UsageErrors. */
 export function readOptions<const Options extends ParseArgsOptionsConfig>(

@@ -1,22 +1,28 @@
 /** Runs the suite for the command: loads the subjects, shows progress and writes the reports. */
 
-import { kitVersion } from "../run/kit-version.ts";
-import { type Invocation, replayCommand, wholeCommand } from "../report/replay-command.ts";
-import type { Report } from "../verdict/report.ts";
-import { verdictOf, verdictWithoutKnownFailures } from "../report/wording.ts";
+import {
+  type Invocation,
+  limitOptions,
+  replayCommand,
+  wholeCommand,
+} from "../report/replay-command.ts";
 import { makeReportDirectory, writeReports } from "../report/write-reports.ts";
 import { requirements } from "../requirements/index.ts";
-import { CannotRunError } from "../subject/cannot-run-error.ts";
-import { resolveSettings } from "../stores/check-settings.ts";
-import { errorLine } from "../subject/error-line.ts";
 import { inProcessExecutor } from "../run/executor.ts";
+import { kitVersion } from "../run/kit-version.ts";
 import { defaultConcurrency, type RunOptions, runSuiteOn } from "../run/run-suite.ts";
 import { selectRequirements } from "../run/select-requirements.ts";
-import { startWatchdog } from "../stores/timing/watchdog.ts";
 import { WorkerPool } from "../run/workers/worker-pool.ts";
+import { type CheckSettings, resolveSettings } from "../stores/check-settings.ts";
+import { startWatchdog } from "../stores/timing/watchdog.ts";
+import { CannotRunError } from "../subject/cannot-run-error.ts";
+import { errorLine } from "../subject/error-line.ts";
+import type { Report } from "../verdict/report.ts";
+import { judgeRun } from "../verdict/verdict.ts";
 import { commandAsRun } from "./command-as-run.ts";
 import { interruptible } from "./interruption.ts";
 import { readLastFailures, recordFailures } from "./last-failures.ts";
+import { removeKept, withStoreNotes } from "./leftovers.ts";
 import { type Arguments, workerCount } from "./parse-arguments.ts";
 import { createProgress, type Progress } from "./progress.ts";
 import { withReportErrors } from "./report-errors.ts";
@@ -31,13 +37,15 @@ export async function run(parsed: Arguments, terminal: Terminal): Promise<ExitSt
   startWatchdog(resolveSettings(parsed).timeoutMs);
   const targets = await loadTargets(parsed.subjects, parsed.backends);
   if (parsed.program !== undefined) targets.push(await loadProgramTarget(parsed.program));
+  if (parsed.removeKept) return await removeKept(targets, terminal);
   const options = parsed.failed ? onlyLastFailures(parsed, targets) : parsed;
   // Find out before the run whether the report can be written.
   if (parsed.reportDirectory !== undefined) {
     await withReportErrors(makeReportDirectory(parsed.reportDirectory));
   }
 
-  const { seed, full, lives } = resolveSettings(options);
+  const resolved = resolveSettings(options);
+  const { seed, full, lives } = resolved;
   const typed = { command: commandAsRun(process.argv[1]), ...commandOptions(parsed) };
   const settings = { scenarioSeconds: lives.seconds, quick: lives.keepsLimits };
   const invocation: Invocation = { ...typed, seed, full, settings };
@@ -48,17 +56,14 @@ export async function run(parsed: Arguments, terminal: Terminal): Promise<ExitSt
   terminal.line(terminal.paint.dim(`conformance ${kitVersion()}, seed ${seed}`));
 
   return await interruptible(async (signal) => {
-    const results = await runTargets(
-      targets,
-      workersFor(parsed, options, targets),
-      terminal,
-      progress,
-      {
+    const workers = workersFor(parsed, options, targets);
+    const results = await withStoreNotes(targets, terminal, (noteDirectories) =>
+      runTargets(targets, workers, { ...resolved, keep: parsed.keep, noteDirectories }, progress, {
         ...options,
         signal,
         observe: (event) => progress.observe(event),
-      },
-    ).finally(() => progress.stop());
+      }).finally(() => progress.stop()),
+    );
     const subjects = results.subjects.map((each, index) => ({ ...each, ...targets[index]?.label }));
     return await conclude(redactReport({ ...results, ...typed, subjects }), parsed, terminal);
   });
@@ -66,10 +71,12 @@ export async function run(parsed: Arguments, terminal: Terminal): Promise<ExitSt
 
 /** The options that a replay command must repeat, other than those which decide the cases. */
 function commandOptions(parsed: Arguments): Pick<Report, "commandOptions"> {
-  const { backends, concurrency, maxHandles } = parsed;
-  const words = backends.flatMap((backend) => ["--backend", backend]);
-  if (concurrency !== undefined) words.push("--concurrency", String(concurrency));
-  if (maxHandles !== undefined) words.push("--max-handles", String(maxHandles));
+  const { backends, knownFailures, knownFlaky, full } = parsed;
+  const words = [...backends.flatMap((backend) => ["--backend", backend]), ...limitOptions(parsed)];
+  if (full === false) words.push("--no-full");
+  // Without these, a check would stop at a known failure before it reaches the new one.
+  if (knownFailures) words.push("--known-failure", Object.keys(knownFailures).join(","));
+  if (knownFlaky) words.push("--known-flaky", knownFlaky.join(","));
   return words.length === 0 ? {} : { commandOptions: words };
 }
 
@@ -106,20 +113,17 @@ function workersFor(
 async function runTargets(
   targets: readonly Target[],
   workers: number,
-  terminal: Terminal,
+  settings: CheckSettings,
   progress: Progress,
   options: RunOptions & { readonly signal: AbortSignal },
 ): Promise<Report> {
   const subjects = targets.map(({ subject }) => subject);
   if (workers === 1) {
-    const executor = inProcessExecutor(
-      resolveSettings(options),
-      options.concurrency ?? defaultConcurrency,
-    );
+    const executor = inProcessExecutor(settings, options.concurrency ?? defaultConcurrency);
     const splitting = { ...executor, splitsScenarios: true };
     return await runSuiteOn(progress.follow(splitting), subjects, requirements, options);
   }
-  const pool = new WorkerPool(subjects, resolveSettings(options), workers, options.concurrency);
+  const pool = new WorkerPool(subjects, settings, workers, options.concurrency);
   try {
     const signal = AbortSignal.any([options.signal, pool.failure]);
     const report = await runSuiteOn(progress.follow(pool), subjects, requirements, {
@@ -130,17 +134,8 @@ async function runTargets(
     if (!options.signal.aborted) pool.failure.throwIfAborted();
     return report;
   } finally {
-    for (const problem of await pool.close()) {
-      terminal.line(`A test store may be left behind: ${problem}`);
-    }
+    await pool.close();
   }
-}
-
-function wholeRunOf(report: Report, { knownFailures }: Arguments): string | undefined {
-  const known = knownFailures ? ["--known-failure", Object.keys(knownFailures).join(",")] : [];
-  const invocation = { ...report, commandOptions: [...(report.commandOptions ?? []), ...known] };
-  // `npm start` adds --quick by itself, and names a shorter command than its own.
-  return process.env["ENGENHO_WHOLE_RUN"] ?? wholeCommand(invocation, report.subjects);
 }
 
 async function conclude(
@@ -161,12 +156,11 @@ async function conclude(
     paint: terminal.paint,
     reportPath,
     verbose: parsed.verbose,
-    wholeRun: wholeRunOf(report, parsed),
+    // `npm start` adds --quick by itself, and names a shorter command than its own.
+    wholeRun: process.env["ENGENHO_WHOLE_RUN"] ?? wholeCommand(report, report.subjects),
   })) {
     terminal.line(line);
   }
   await withReportErrors(Promise.resolve(writing));
-  const { isConformant, isUndecided } =
-    parsed.knownFailures === undefined ? verdictOf(report) : verdictWithoutKnownFailures(report);
-  return isConformant ? 0 : isUndecided ? 2 : 1;
+  return judgeRun(report, (parsed.knownFailures ?? parsed.knownFlaky) !== undefined).exitStatus;
 }

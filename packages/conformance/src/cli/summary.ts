@@ -1,13 +1,16 @@
 /** The text that ends a run: the failures with their commands, a table of counts, the verdict. */
 
+import { plural } from "../checks/scenarios/plural.ts";
 import { type FailureGroup, groupFailures, noHeadline } from "../report/failure-groups.ts";
-import { replayCommand } from "../report/replay-command.ts";
-import type { Report, RequirementReport, SubjectReport } from "../verdict/report.ts";
+import { replayCommand, wholeCommand } from "../report/replay-command.ts";
 import { describeSize, untestedLines } from "../report/run-size.ts";
 import { traceLines } from "../report/trace-lines.ts";
-import { labelledCounts, outcomeOf, stoppedWords, verdictOf } from "../report/wording.ts";
+import { labelledCounts, stoppedWords, verdictOf } from "../report/wording.ts";
 import { requirements as suite } from "../requirements/index.ts";
-import { plural } from "../checks/scenarios/plural.ts";
+import { storeName } from "../subject/store-name.ts";
+import { covers } from "../verdict/known-failures.ts";
+import { decides, outcomeOf } from "../verdict/outcome.ts";
+import type { Report, RequirementReport, SubjectReport } from "../verdict/report.ts";
 import { align } from "./align.ts";
 import type { Paint } from "./paint.ts";
 
@@ -55,6 +58,8 @@ function findings(report: Report, subject: SubjectReport, paint: Paint): string[
       return `  ${paint.red("failed")} ${someIds([first, ...others])}: ${first.message}`;
     }),
     ...otherResults(report, subject, paint),
+    ...keptStores(report, subject),
+    ...acceptAdvice(report, groups).map(paint.dim),
     ...nextSteps(report, groups, paint),
   ];
   return lines.length === 0 ? [] : ["", paint.bold(subject.name), ...lines];
@@ -99,6 +104,11 @@ function otherResults(report: Report, subject: SubjectReport, paint: Paint): str
       `    ${reason}: ${group[0]?.message}`,
     );
   }
+  const cutShort = byOutcome.get("known-failure")?.map(({ id }) => id);
+  if (cutShort !== undefined)
+    lines.push(
+      `  cut short by known failures, so they may hide other bugs: ${cutShort.join(", ")}`,
+    );
   for (const each of byOutcome.get("inconclusive") ?? []) {
     lines.push(`  ${paint.yellow("inconclusive")} ${headline(each)}`, `    ${each.message}`);
     lines.push(...traceLines(each).map((line) => `      ${line}`));
@@ -121,6 +131,28 @@ function replayLine(
 ): string[] {
   const command = replayCommand(report, [subject], id);
   return command === undefined ? [] : [paint.dim(`    ${command}`)];
+}
+
+function keptStores(report: Report, subject: SubjectReport): string[] {
+  const lines = subject.requirements.flatMap(({ id, keptStores: directories = [] }) =>
+    directories.map(
+      (directory) => `  kept for ${id}: ${directory} (store name ${storeName({ directory })})`,
+    ),
+  );
+  if (lines.length === 0) return [];
+  return [...lines, `  to remove them: ${wholeCommand(report, [subject])} --remove-kept`];
+}
+
+/** Names entries that cover all of these failures, and prefers their headlines. */
+function acceptAdvice({ command }: Report, groups: readonly FailureGroup[]): string[] {
+  const members = groups.flatMap(({ first, others }) => [first, ...others]);
+  const failures = members.filter((each) => decides(each) && each.unexpectedPass !== true);
+  const leading = failures.filter(({ id }) => groups.some((each) => each.headline?.id === id));
+  const ids: string[] = [];
+  for (const failure of [...leading, ...failures])
+    if (!ids.some((id) => covers(id, failure, { failures, suite }))) ids.push(failure.id);
+  if (ids.length === 0 || command === undefined) return [];
+  return [`  to accept these failures for now, add: --known-failure ${ids.join(",")}`];
 }
 
 function nextSteps({ command }: Report, groups: readonly FailureGroup[], paint: Paint): string[] {

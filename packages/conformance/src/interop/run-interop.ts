@@ -132,10 +132,10 @@ async function withStores(
   settings: CheckSettings,
   work: (open: (subject: PreparedSubject) => OpenStore) => Promise<Comparison>,
 ): Promise<Pick<InteropCell, "aspects" | "problems" | "result">> {
-  const { seed, timeoutMs } = settings;
+  const { timeoutMs } = settings;
   // The scope only tracks progress. Uncaught errors are reported for the whole run.
   const scope = { ...createScope("interop", settings), ended: true };
-  const stores = new Map(subjects.map((each) => [each, new OpenStores(each.subject, seed)]));
+  const stores = new Map(subjects.map((each) => [each, new OpenStores(each.subject, settings)]));
   const open =
     (subject: PreparedSubject): OpenStore =>
     async (): Promise<TestStore> => {

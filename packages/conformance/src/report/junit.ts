@@ -1,10 +1,10 @@
 /** Renders a report as JUnit XML: one suite per subject and profile, one test per requirement. */
 
-import { profiles } from "../run/select-requirements.ts";
-import { type Markup, markup } from "./markup.ts";
-import { failsRun } from "../verdict/provisional.ts";
-import { replayCommand } from "./replay-command.ts";
+import { profiles } from "../requirements/requirement.ts";
+import { failsRun } from "../verdict/outcome.ts";
 import type { Report, RequirementReport, SubjectReport } from "../verdict/report.ts";
+import { type Markup, markup } from "./markup.ts";
+import { replayCommand } from "./replay-command.ts";
 import { describeSize } from "./run-size.ts";
 import { selectionWords } from "./wording.ts";
 

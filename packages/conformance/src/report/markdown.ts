@@ -1,21 +1,21 @@
 /** Renders a report as Markdown, for a CI job summary or a comment. */
 
+import { outcomeOf } from "../verdict/outcome.ts";
+import type { Report, SubjectReport } from "../verdict/report.ts";
 import { type FailureGroup, groupFailures, noHeadline } from "./failure-groups.ts";
 import { pieces } from "./prose.ts";
 import { replayCommand } from "./replay-command.ts";
-import type { Report, SubjectReport } from "../verdict/report.ts";
 import { describeSize, untestedLines } from "./run-size.ts";
 import { traceLines } from "./trace-lines.ts";
+import { visible } from "./visible.ts";
 import {
   labelledCounts,
-  outcomeOf,
   outcomeWords,
   profilesOf,
   selectionWords,
   stoppedWords,
   verdictOf,
 } from "./wording.ts";
-import { visible } from "./visible.ts";
 
 /** Renders the whole file in GitHub-flavoured Markdown. */
 export function renderMarkdown(report: Report): string {

@@ -1,6 +1,7 @@
 /** Builds the command that repeats a result. */
 
 import { shellQuote } from "@engenho/sdk/internal";
+import type { RunOptions } from "../run/run-suite.ts";
 import type { Report, RequirementReport, SubjectReport } from "../verdict/report.ts";
 
 /** The settings that decide which cases a requirement runs. */
@@ -82,4 +83,13 @@ export function wholeCommand(
   );
   if (command === undefined || targets.length === 0) return undefined;
   return `${command} ${[...targets, ...commandOptions].map(shellQuote).join(" ")}`;
+}
+
+/** The flags for the limits that a run was given, because a result can depend on them. */
+export function limitOptions({ concurrency, maxHandles, timeoutMs }: RunOptions): string[] {
+  const words: string[] = [];
+  if (concurrency !== undefined) words.push("--concurrency", String(concurrency));
+  if (maxHandles !== undefined) words.push("--max-handles", String(maxHandles));
+  if (timeoutMs !== undefined) words.push("--timeout", String(timeoutMs / 1_000));
+  return words;
 }

@@ -1,11 +1,11 @@
 /** Describes how much a run tested. */
 
-import { isQuickMode } from "../stores/check-settings.ts";
+import { isQuick, sizeOf } from "../stores/check-settings.ts";
 import type { Report, SubjectReport } from "../verdict/report.ts";
 
 /** Whether the run was in quick mode, by `--quick` or by a small time budget. */
 export function wasQuick({ settings }: Pick<Report, "settings">): boolean {
-  return isQuickMode({ seconds: settings?.scenarioSeconds });
+  return isQuick(sizeOf({ lives: { seconds: settings?.scenarioSeconds } }));
 }
 
 /** For example `default size`, or `full size (because CI=true)`. */
@@ -15,7 +15,8 @@ export function describeSize({ full, settings }: Pick<Report, "full" | "settings
   const seconds = settings?.scenarioSeconds;
   if (settings?.scenario !== undefined) return `${size}, one replayed scenario`;
   if (seconds === undefined) return size;
-  if (!isQuickMode({ seconds })) return `${size}, ${seconds} s of scenarios per stress requirement`;
+  if (!isQuick(sizeOf({ lives: { seconds } })))
+    return `${size}, ${seconds} s of scenarios per stress requirement`;
   return `${full ? `${size}, ` : ""}quick mode (a few small scenarios)`;
 }
 

@@ -1,27 +1,9 @@
-/** Derives the overall verdict from a report. */
+/** The words for results and verdicts, which all formats share. */
 
-import type { Profile } from "../requirements/requirement.ts";
-import { profiles } from "../run/select-requirements.ts";
-import { decides, failsRun } from "../verdict/provisional.ts";
-import {
-  isConformant,
-  type ProfileReport,
-  type Report,
-  type RequirementReport,
-  type RequirementStatus,
-  type SubjectReport,
-} from "../verdict/report.ts";
-import { summarizeProfiles } from "../verdict/summarize-profiles.ts";
-
-/** A requirement's status, with a separate value for each reason for `skipped`. */
-export type Outcome = RequirementStatus | "inconclusive" | "not-run" | "not-applicable";
-
-/** The outcome of a result. A requirement without a result does not apply. */
-export function outcomeOf(result: RequirementReport | undefined): Outcome {
-  if (result === undefined || result.notApplicable === true) return "not-applicable";
-  if (result.notRun === true) return "not-run";
-  return result.notJudged === true ? "inconclusive" : result.status;
-}
+import { type Profile, profiles } from "../requirements/requirement.ts";
+import type { Outcome } from "../verdict/outcome.ts";
+import { type ProfileReport, type Report, type SubjectReport } from "../verdict/report.ts";
+import { judgeRun, resultOf, type RunResult } from "../verdict/verdict.ts";
 
 /** The label of each outcome. */
 export const outcomeWords: Readonly<Record<Outcome, string>> = {
@@ -48,9 +30,8 @@ export function labelledCounts(counts: ProfileReport): readonly (readonly [strin
   ];
 }
 
-/** The overall result of a run. */
-export interface Verdict {
-  /** Whether the command exits with 0. */
+/** The verdict as reports state it. */
+export interface StatedVerdict {
   readonly isConformant: boolean;
   /** Whether nothing failed, but the run does not show conformance either. */
   readonly isUndecided: boolean;
@@ -60,96 +41,32 @@ export interface Verdict {
   readonly subjects: readonly SubjectReport[];
 }
 
-export function verdictOf(report: Report): Verdict {
+export function verdictOf(report: Report): StatedVerdict {
   const scope = isPartialRun(report) ? " in what was selected" : "";
-  const { subjects } = report;
-  const undecided = (words: string, named = subjects): Verdict => ({
-    isConformant: false,
-    isUndecided: true,
-    words,
-    subjects: named,
-  });
-  const failing = subjects.filter(hasFailed);
-  if (failing.length === 0 && report.stopped !== undefined) return undecided("Interrupted");
-  if (failing.length === 0 && subjects.every(({ requirements }) => requirements.length === 0)) {
-    return undecided("No selected requirement applies");
-  }
-
-  const incomplete = subjects.filter((each) => !isConformant({ ...report, subjects: [each] }));
-  const wanting = incomplete.filter((subject) => !lacksOnlyHooks(subject));
-  if (wanting.length === 0) {
-    const limit = incomplete.length === 0 ? "" : ", except for checks that need a subject file";
-    return {
-      isConformant: true,
-      isUndecided: false,
-      words: `Conformant${scope}${limit}`,
-      subjects,
-    };
-  }
-  if (isUndecided(report)) return undecided(`Inconclusive${scope}`, wanting);
-  const hasKnown = wanting.some(({ requirements }) =>
-    requirements.some(({ status }) => status === "known-failure"),
-  );
-  const isPartial = hasKnown && verdictWithoutKnownFailures(report).isConformant;
-  return {
-    isConformant: false,
-    isUndecided: false,
-    words: isPartial ? `Partial${scope}, with only known failures` : `Not conformant${scope}`,
-    // A stopped run says nothing about the subjects that it did not finish.
-    subjects: report.stopped === undefined ? wanting : failing,
+  const { result, exitStatus } = judgeRun(report);
+  const isOnlyKnown = judgeRun(report, true).exitStatus === 0;
+  const words: Record<RunResult, string> = {
+    failed: `Not conformant${scope}`,
+    interrupted: "Interrupted",
+    "nothing-applies": "No selected requirement applies",
+    incomplete: `Not conformant${scope}`,
+    "known-failures": `Partial${scope}, with ${isOnlyKnown ? "only" : "inconclusive checks and"} known failures`,
+    inconclusive: `Inconclusive${scope}`,
+    "needs-subject-file": `Conformant${scope}, except for checks that need a subject file`,
+    conformant: `Conformant${scope}`,
   };
-}
-
-/** The verdict if every known failure had passed. It decides the status with `--known-failure`. */
-export function verdictWithoutKnownFailures(report: Report): Verdict {
-  const subjects = report.subjects.map((subject) => {
-    const requirements = subject.requirements.map((each): RequirementReport =>
-      each.status === "known-failure" ? { ...each, status: "passed" } : each,
-    );
-    const summaries = summarizeProfiles(
-      requirements,
-      subject.errors.length > 0,
-      report.requirements,
-    );
-    return { ...subject, requirements, profiles: summaries };
+  const named = report.subjects.filter((subject) => {
+    const own = resultOf(subject);
+    // A stopped run says nothing about the subjects that it did not finish.
+    if (report.stopped !== undefined) return own === "failed";
+    return own !== "conformant" && own !== "needs-subject-file";
   });
-  return verdictOf({ ...report, subjects });
-}
-
-function hasFailed({ requirements, errors }: SubjectReport): boolean {
-  return errors.length > 0 || requirements.some(failsRun);
-}
-
-/** A plugin cannot supply every hook, so skipped checks do not fail the test of an address. */
-function lacksOnlyHooks(subject: SubjectReport): boolean {
-  const outcomes = subject.requirements.filter(decides).map(outcomeOf);
-  return (
-    subject.address !== undefined &&
-    !hasFailed(subject) &&
-    outcomes.includes("passed") &&
-    outcomes.every((outcome) => outcome === "passed" || outcome === "skipped")
-  );
-}
-
-/**
- * Whether the run is inconclusive: only timeouts on an overloaded machine keep the subjects from
- * being conformant. The command then exits with 2.
- */
-export function isUndecided({ subjects }: Report): boolean {
-  const isOpenOrPassed = ({ requirements, address }: SubjectReport): boolean =>
-    requirements
-      .filter(decides)
-      .map(outcomeOf)
-      .every(
-        (outcome) =>
-          outcome === "passed" ||
-          outcome === "inconclusive" ||
-          (outcome === "skipped" && address !== undefined),
-      );
-  return (
-    subjects.some(({ requirements }) => requirements.filter(decides).some((r) => r.notJudged)) &&
-    subjects.every((subject) => !hasFailed(subject) && isOpenOrPassed(subject))
-  );
+  return {
+    isConformant: exitStatus === 0,
+    isUndecided: exitStatus === 2,
+    words: words[result],
+    subjects: named.length > 0 ? named : report.subjects,
+  };
 }
 
 /** The profiles with at least one selected requirement, in report order. */

@@ -1,23 +1,29 @@
 /** Constructors for the requirements of each profile. */
 
+import { completeContext } from "../stores/complete-context.ts";
+import type { Check } from "../stores/context.ts";
 import { allOf, type Condition } from "./applicability.ts";
 import { declares, isDurable, supportsWatch } from "./conditions.ts";
 import type { Profile, Requirement } from "./requirement.ts";
 
 /** A requirement as a profile's constructor accepts it. */
-interface Definition extends Omit<Requirement, "level" | "profile"> {
+interface Definition extends Omit<Requirement, "level" | "profile" | "isBroad" | "check"> {
   readonly why: string;
+  readonly check: Check;
   readonly appliesTo?: Condition;
 }
 
 /** Creates a MUST that applies if both its profile's condition and its own `appliesTo` hold. */
 type Must = (own: Definition) => Requirement;
 
-function mustOf(profile: Profile, applies?: Condition): Must {
+export function mustOf(profile: Profile, applies?: Condition): Must {
   return (own) => {
     const conditions = [applies, own.appliesTo].filter((each) => each !== undefined);
+    const check: Requirement["check"] = (context) => own.check(completeContext(context));
     return {
       ...own,
+      check: Object.assign(check, own.check),
+      ...(own.cost === "stress" && { isBroad: true }),
       level: "MUST",
       profile,
       ...(conditions.length > 0 && { appliesTo: allOf(...conditions) }),
@@ -40,3 +46,4 @@ function shouldOf(must: Must): Must {
 export const coreShould: Must = shouldOf(coreMust);
 export const concurrencyShould: Must = shouldOf(concurrencyMust);
 export const externalShould: Must = shouldOf(externalMust);
+export const durabilityShould: Must = shouldOf(durabilityMust);

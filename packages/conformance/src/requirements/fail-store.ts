@@ -2,10 +2,10 @@
 
 import { assertRejects } from "../checks/assertions.ts";
 import { fixturesOf } from "../checks/fixtures/fixtures.ts";
-import type { CheckContext } from "../stores/check-context.ts";
+import type { Context } from "../stores/context.ts";
 
 /** Makes the system fail, and makes a write so that the store notices. */
-export async function failStore(context: CheckContext): Promise<void> {
+export async function failStore(context: Context): Promise<void> {
   await context.fail();
   const { backend } = context;
   const { ref, format, body } = fixturesOf(backend).manifest({ name: "lost" });

@@ -35,7 +35,7 @@ import { externalStressRequirements } from "./external/stress.ts";
 import { externalWriteRequirements } from "./external/writes.ts";
 import { networkRequirements } from "./faults/network.ts";
 import { faultRecoveryRequirements } from "./faults/recovery.ts";
-import type { Requirement } from "./requirement.ts";
+import { profiles, type Requirement } from "./requirement.ts";
 import { snapshotEncodingRequirements } from "./snapshot/encodings.ts";
 import { snapshotRejectionRequirements } from "./snapshot/rejections.ts";
 import { snapshotRestoreRequirements } from "./snapshot/restore.ts";
@@ -43,8 +43,6 @@ import { snapshotStressRequirements } from "./snapshot/stress.ts";
 import { watchEndingRequirements } from "./watch/ending.ts";
 import { watchLiveRequirements } from "./watch/live.ts";
 import { watchStressRequirements } from "./watch/stress.ts";
-
-const chapters = ["core", "watch", "snapshot", "concurrency", "durability", "external"];
 
 /** All requirements, sorted by profile and id. */
 export const requirements: readonly Requirement[] = [
@@ -91,5 +89,5 @@ export const requirements: readonly Requirement[] = [
   ...durabilityStressRequirements,
   ...externalStressRequirements,
 ].sort(
-  (a, b) => chapters.indexOf(a.profile) - chapters.indexOf(b.profile) || (a.id < b.id ? -1 : 1),
+  (a, b) => profiles.indexOf(a.profile) - profiles.indexOf(b.profile) || (a.id < b.id ? -1 : 1),
 );

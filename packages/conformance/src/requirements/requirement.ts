@@ -7,6 +7,16 @@ import type { Subject } from "../subject/subject.ts";
 /** A group of requirements with its own result. */
 export type Profile = "core" | "watch" | "snapshot" | "concurrency" | "durability" | "external";
 
+/** Every profile, in the order of reports. */
+export const profiles: readonly Profile[] = [
+  "core",
+  "watch",
+  "snapshot",
+  "concurrency",
+  "durability",
+  "external",
+];
+
 /** One numbered requirement of the contract. The specification's lists are generated from these. */
 export interface Requirement {
   /** A stable id such as `CORE-001`. It is never reused. */
@@ -38,6 +48,13 @@ export interface Requirement {
    * fail too. It runs after the short requirements.
    */
   readonly isBroad?: true;
+  /**
+   * Decides when the check starts. A `sleeping` one mostly waits, so it takes no other's place. A
+   * `basic` one is short and finds a common mistake. Default: `short`, or `stress` with `isBroad`.
+   */
+  readonly cost?: "sleeping" | "basic" | "short" | "slow" | "stress";
+  /** The requirements whose bugs would fail this one too, the most basic first. Default: none. */
+  readonly reliesOn?: readonly string[];
   /**
    * The most handles and running hooks that the check has at once. The runner reserves them.
    * Above 6, it must make do with `context.handles`. Default: 2, or 3 for a stress requirement.

@@ -6,7 +6,6 @@
 
 import type { Requirement } from "../requirements/requirement.ts";
 import { CannotRunError } from "../subject/cannot-run-error.ts";
-import { sleepingIds } from "./schedule.ts";
 import type { Subject } from "../subject/subject.ts";
 
 /** At five connections each, this leaves a fifth of PostgreSQL's default 100 to other clients. */
@@ -41,21 +40,25 @@ export function grantedHandles({ handles, isBroad }: Requirement, limit: number)
 export class Admission {
   readonly #capacity: Share;
   readonly #running = new Set<Share>();
-  readonly #waiting: { readonly share: Share; readonly start: () => void }[] = [];
+  readonly #waiting = new Map<Share, () => void>();
 
   constructor(capacity: Share) {
     this.#capacity = capacity;
   }
 
-  async run<T>(requirement: Requirement, check: () => Promise<T>): Promise<T> {
+  /** If the signal aborts first, `check` is called at once and must open nothing. */
+  async run<T>(requirement: Requirement, signal: AbortSignal, check: () => Promise<T>): Promise<T> {
     const share = this.#shareOf(requirement);
     await new Promise<void>((start) => {
-      this.#waiting.push({ share, start });
+      if (signal.aborted) return start();
+      signal.addEventListener("abort", () => start());
+      this.#waiting.set(share, start);
       this.#admit();
     });
     try {
       return await check();
     } finally {
+      this.#waiting.delete(share);
       this.#running.delete(share);
       this.#admit();
     }
@@ -66,15 +69,16 @@ export class Admission {
     // More than the capacity, which only an idle run admits.
     if (requirement.runsAlone === true) return { checks: Infinity, handles };
     // A concurrency of 1 is a promise to subjects whose stores affect one another.
-    const isAside = checks > 1 && sleepingIds.includes(requirement.id);
+    const isAside = checks > 1 && requirement.cost === "sleeping";
     return { checks: isAside ? 0 : 1, handles: grantedHandles(requirement, handles) };
   }
 
   #admit(): void {
-    for (let next = this.#waiting[0]; next && this.#fits(next.share); next = this.#waiting[0]) {
-      this.#waiting.shift();
-      this.#running.add(next.share);
-      next.start();
+    for (const [share, start] of this.#waiting) {
+      if (!this.#fits(share)) return;
+      this.#waiting.delete(share);
+      this.#running.add(share);
+      start();
     }
   }
 

@@ -1,13 +1,14 @@
 /** Where tasks run: in this process, or in worker processes. */
 
 import type { CheckSettings } from "../stores/check-settings.ts";
-import type { RequirementOutcome } from "./outcome.ts";
-import type { PreparedSubject } from "./prepare/prepare-subject.ts";
-import { checkRequirement } from "./run-attempt.ts";
-import type { Task } from "./schedule.ts";
 import { callsMade } from "../stores/timing/last-call.ts";
+import type { Attempt } from "../verdict/attempt.ts";
+import type { PreparedSubject } from "./prepare/prepare-subject.ts";
+import { runAttempt } from "./run-attempt.ts";
+import type { Task } from "./schedule.ts";
 
 export interface Executor {
+  readonly settings: CheckSettings;
   /** The number of processes that run checks. */
   readonly processes: number;
   /** The number of tasks to run at once, over all processes. */
@@ -17,8 +18,8 @@ export interface Executor {
    * several failing scenarios is reported then depends on timing.
    */
   readonly splitsScenarios: boolean;
-  /** Runs a task. If the signal aborts, cleans up its stores and resolves to "not run". */
-  run(prepared: PreparedSubject, task: Task, signal: AbortSignal): Promise<RequirementOutcome>;
+  /** Runs a task. If the signal aborts, cleans up its stores and resolves to a stopped attempt. */
+  run(prepared: PreparedSubject, task: Task, signal: AbortSignal): Promise<Attempt>;
   /** Returns and forgets the errors in other processes that belong to no requirement. */
   takeErrors(): string[];
   /** The number of backend calls so far, over all processes. */
@@ -27,13 +28,11 @@ export interface Executor {
 
 export function inProcessExecutor(settings: CheckSettings, concurrency: number): Executor {
   return {
+    settings,
     processes: 1,
     concurrency,
     splitsScenarios: false,
-    run: (prepared, { requirement, scenario }, signal) => {
-      const lives = scenario === undefined ? settings.lives : { ...settings.lives, scenario };
-      return checkRequirement(prepared, requirement, { ...settings, lives }, signal);
-    },
+    run: (prepared, task, signal) => runAttempt(prepared, task, settings, signal),
     takeErrors: () => [],
     callsMade,
   };

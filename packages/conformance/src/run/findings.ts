@@ -1,155 +1,146 @@
-/** Collects what happened while one requirement was checked. No findings means a pass. */
+/** Turns errors, timeouts and leaks into facts, and looks for what may excuse them. */
 
 import { AssertionError } from "node:assert";
 import { BackendError } from "@engenho/sdk";
-import { causeChain, errorDetails, errorLine } from "../subject/error-line.ts";
-import type { CallHistory, HistoryPosition } from "../stores/history/call-history.ts";
-import type { MeasureSlowness } from "../stores/leaks/requirement-scope.ts";
-import { LimitError } from "../stores/timing/result-timeout.ts";
-import { NotApplicableSignal, InconclusiveSignal, skipIn } from "../stores/skip-signal.ts";
+import { originOf, violationOf } from "../checks/failure-cause.ts";
 import { ScenarioError } from "../checks/scenarios/scenario-error.ts";
-import { isFault, originOf } from "./failure-origin.ts";
-import { violatedBy } from "../checks/violations.ts";
+import { ruledOutBy } from "../checks/violations.ts";
+import type { Requirement } from "../requirements/requirement.ts";
+import type { HistoryPosition } from "../stores/history/call-history.ts";
+import { lowFileLimit } from "../stores/leaks/open-files.ts";
+import type { MeasureSlowness, RequirementScope } from "../stores/leaks/requirement-scope.ts";
+import type { Closing } from "../stores/open-stores.ts";
+import { ExcusedTimeout } from "../stores/skip-signal.ts";
+import type { CallLog } from "../stores/timing/call-log.ts";
+import { formatDuration, mostProgress } from "../stores/timing/deadline.ts";
+import { LimitError } from "../stores/timing/result-timeout.ts";
+import { causeChain, errorDetails, errorLine } from "../subject/error-line.ts";
+import type { Problem } from "../verdict/attempt.ts";
+import type { FailureKind } from "../verdict/report.ts";
 
-/**
- * How a requirement failed: an `assertion` of its check, the `rejection` of a call that should
- * have succeeded, any other `error`, a `timeout`, a failed `close`, a `leak`, or a `stray`
- * (uncaught) error.
- */
-export type FailureKind =
-  | "assertion"
-  | "rejection"
-  | "error"
-  | "timeout"
-  | "close"
-  | "leak"
-  | "stray";
+/** A problem, with what is needed to trace and excuse it. */
+export interface Finding extends Problem {
+  /** Where in the history of calls it arose. */
+  readonly at?: HistoryPosition;
+  /** Whether it is an expired time limit, and not a wrong answer. */
+  readonly isTimeLimit?: boolean;
+}
 
-export class Findings {
-  /** One line per problem. */
-  readonly problems: string[] = [];
-  /** The kind of each problem. */
-  readonly kinds: FailureKind[] = [];
-  /** Stacks and causes. */
-  readonly details: string[] = [];
-  /** Remarks from `context.note`. */
-  readonly notes: Set<string> = new Set();
-  /** The trace of a failed scenario. */
-  trace: Pick<ScenarioError, "story" | "life"> | undefined;
-  /** Where in the history of calls the check failed or timed out. */
-  failedAt: HistoryPosition | undefined;
-  /** What the first problem violates, and where it arose. */
-  attribution: { readonly violates?: string; readonly origin?: string; readonly inSetUp?: true } =
-    {};
-  /** Why the check was skipped. */
-  skipped: string | undefined;
-  /** Why the requirement does not apply. */
-  notApplicable: string | undefined;
-  /** The timeout that expired on an overloaded machine, and the measured slowdown. */
-  inconclusive: string | undefined;
-  /** Whether the first problem is an expired time limit, and not a wrong answer. */
-  ranOutOfTime = false;
+/** Describes what a check threw. Load comes in bursts, so call it at once. */
+export function errorFinding(
+  error: unknown,
+  calls: CallLog,
+  measureSlowness: MeasureSlowness,
+): Finding {
+  const chain = causeChain(error);
+  const at = calls.history.positionOf(chain);
+  const excused = chain.find((each) => each instanceof ExcusedTimeout);
+  if (excused !== undefined)
+    return { failureKind: "timeout", message: excused.message, excuse: excused.excuse, at };
 
-  add(
-    kind: FailureKind,
-    problems: readonly string[],
-    origin: string | undefined = kind === "assertion" ? undefined : kind,
-  ): void {
-    if (this.problems.length === 0 && problems.length > 0 && origin !== undefined)
-      this.attribution = { origin };
-    for (const problem of problems) {
-      this.problems.push(problem);
-      this.kinds.push(kind);
-    }
-  }
-
-  /**
-   * Adds timeouts. On an overloaded machine they are inconclusive, unless there is another problem.
-   */
-  addTimeouts(kind: FailureKind, late: readonly string[], measureSlowness: MeasureSlowness): void {
-    const isOnlyProblem = late.length > 0 && this.problems.length === 0;
-    this.ranOutOfTime ||= isOnlyProblem;
-    const slowness = isOnlyProblem ? measureSlowness() : undefined;
-    if (slowness === undefined) this.add(kind, late);
-    else this.inconclusive ??= `${late[0]}; ${slowness}`;
-  }
-
-  /**
-   * Adds the error that a check threw.
-   *
-   * @param backendTimeouts Errors with which the backend gave up waiting for its own system.
-   */
-  addError(
-    error: unknown,
-    backendTimeouts: ReadonlySet<BackendError>,
-    measureSlowness: MeasureSlowness,
-  ): void {
-    const skip = skipIn(error);
-    if (skip instanceof InconclusiveSignal) this.inconclusive = skip.message;
-    else if (skip instanceof NotApplicableSignal) this.notApplicable = skip.message;
-    else if (skip !== undefined) this.skipped ??= skip.message;
-    if (skip !== undefined) return;
-
-    const line = errorLine(error);
-    // Assertions quote the backend's error instead of keeping it as their cause.
-    const isTimeout = [...backendTimeouts].some(({ reason }) => line.includes(reason));
-    if (isTimeout) this.addTimeouts(kindOf(error), [line], measureSlowness);
-    else this.add(kindOf(error), [line]);
-    this.ranOutOfTime ||= causeChain(error).some((each) => each instanceof LimitError);
-    this.details.push(errorDetails(error));
-    const violates = isFault(error) ? undefined : violatedBy(error);
-    const origin = originOf(error);
-    this.attribution = {
-      ...(violates !== undefined && { violates }),
-      ...(origin !== undefined && { origin }),
-      ...(error instanceof ScenarioError && error.inSetUp && { inSetUp: true }),
-    };
-    if (error instanceof ScenarioError) this.trace = { story: error.story, life: error.life };
-  }
-
-  /** How long this process was blocked during the call whose error failed the check, if it was. */
-  starvedMs(starved: ReadonlyMap<Error, number>): number | undefined {
-    const [problem = ""] = this.problems;
-    const isQuoted = (error: Error): boolean =>
-      problem.includes(BackendError.is(error) ? error.reason : error.message);
-    return [...starved].find(([error]) => isQuoted(error))?.[1];
-  }
-
-  /** Adds what the stores' judges have found. Call it after the handles are closed. */
-  addJudgements(history: CallHistory, isAboutStreams: boolean): void {
-    const { wrongError, notes, lostEvent } = history.judgements;
-    for (const note of notes.values()) this.notes.add(note);
-    if (wrongError !== undefined && this.problems.length === 0) {
-      this.inconclusive = undefined;
-      this.add("assertion", [wrongError.message]);
-      this.failedAt = history.positionOf(causeChain(wrongError));
-    }
-    if (lostEvent === undefined) return;
-    if (this.inconclusive !== undefined) this.inconclusive = `${lostEvent}; ${this.inconclusive}`;
-    else if (this.problems.length > 0) {
-      this.problems[0] = `${lostEvent}; ${this.problems[0]}`;
-      // Whatever assertion noticed it, the bug is in the stream.
-      this.attribution = {
-        ...this.attribution,
-        violates: "EXT-005",
-        ...(!isAboutStreams && { inSetUp: true }),
-      };
-    }
-  }
-
-  /** The distinct problems on one line. */
-  summary(): string {
-    const distinct = [...new Set(this.problems)];
-    const shown = distinct.slice(0, 3).join("; ");
-    return distinct.length > 3 ? `${shown}; and ${distinct.length - 3} more` : shown;
-  }
+  const message = errorLine(error);
+  const hasTimedOut = [...calls.timeouts].some((each) => quotes(message, each));
+  const violates = violationOf(error);
+  const rulesOut = ruledOutBy(error);
+  const origin = originOf(error);
+  const scenario = error instanceof ScenarioError ? error : undefined;
+  const [first, second] = at.store?.entries ?? [];
+  const hasNotOpened = first?.name === "open" && first.isRejected && second === undefined;
+  return {
+    failureKind: kindOf(chain),
+    message,
+    ...(violates !== undefined && { violates }),
+    ...(rulesOut !== undefined && { rulesOut }),
+    ...(origin !== undefined && { origin }),
+    ...((hasNotOpened || scenario?.inSetUp === true) && { inSetUp: true }),
+    ...(scenario && { trace: { story: scenario.steps, life: scenario.scenario } }),
+    details: errorDetails(error),
+    at,
+    isTimeLimit: hasTimedOut || chain.some((each) => each instanceof LimitError),
+    excuse: hasTimedOut ? measureSlowness() : undefined,
+  };
 }
 
 /** Looks at the causes too, because property tests wrap the error. */
-function kindOf(error: unknown): FailureKind {
-  for (const each of causeChain(error)) {
+function kindOf(chain: readonly Error[]): FailureKind {
+  for (const each of chain) {
     if (each instanceof AssertionError) return "assertion";
     if (BackendError.is(each)) return "rejection";
   }
   return "error";
+}
+
+/** Many assertions quote the backend's error instead of keeping it as their cause. */
+function quotes(message: string, error: Error): boolean {
+  return message.includes(BackendError.is(error) ? error.reason : error.message);
+}
+
+/** Describes a check that did not end. */
+export function timeoutFinding(scope: RequirementScope, calls: CallLog): Finding {
+  const { timeoutMs, progress, excused = 0, measureSlowness } = scope;
+  const facts = { failureKind: "timeout", origin: "timeout", at: calls.history.position } as const;
+  if (progress > mostProgress + excused) {
+    const message = `stopped after ${mostProgress} responses and events: the store produces them endlessly`;
+    return { ...facts, message };
+  }
+  const message = timeoutLine(timeoutMs, calls);
+  return { ...facts, message, isTimeLimit: true, excuse: measureSlowness(timeoutMs) };
+}
+
+function timeoutLine(timeoutMs: number, calls: CallLog): string {
+  const line = `timed out after ${formatDuration(timeoutMs)} without progress`;
+  const pending = calls.pending(timeoutMs / 2);
+  if (pending !== undefined) return `${line}: ${pending}`;
+  const settled = calls.settled();
+  if (settled === undefined) return line;
+  return `${line}, after ${settled}`;
+}
+
+export function closingFindings({ late, problems }: Closing, scope: RequirementScope): Finding[] {
+  const facts = { failureKind: "close", origin: "close" } as const;
+  const excuse = late.length > 0 ? scope.measureSlowness() : undefined;
+  return [
+    ...late.map((message) => ({ ...facts, message, isTimeLimit: true, excuse })),
+    ...problems.map((message) => ({ ...facts, message })),
+  ];
+}
+
+export function leakFinding(origin: string): Finding {
+  return { failureKind: "leak", origin, message: `leaked ${origin}: still there after close()` };
+}
+
+export function strayFinding(error: unknown): Finding {
+  const message = `uncaught error: ${errorLine(error)}`;
+  const origin = originOf(error) ?? "stray";
+  return { failureKind: "stray", origin, message, details: errorDetails(error) };
+}
+
+/** If a change stream lost an event, the bug is there, whatever assertion noticed it. */
+export function blameStream(
+  finding: Finding,
+  lostEvent: string,
+  { profile }: Requirement,
+): Finding {
+  return {
+    ...finding,
+    message: `${lostEvent}; ${finding.message}`,
+    violates: "EXT-005",
+    ...(profile !== "external" && { inSetUp: true }),
+  };
+}
+
+/** What, other than the backend, explains a finding. */
+export function excuseFor(
+  { excuse, message, isTimeLimit }: Finding,
+  calls: CallLog,
+  hasServerStalled: boolean,
+): string | undefined {
+  if (excuse !== undefined) return excuse;
+  const starvedMs = [...calls.starved].find(([error]) => quotes(message, error))?.[1];
+  if (starvedMs !== undefined)
+    return `a hook or another check blocked the process for ${formatDuration(starvedMs)}`;
+  // The hook uses neither the backend nor the relay.
+  if (isTimeLimit === true && hasServerStalled)
+    return "the server did not answer the subject's own hook either";
+  return lowFileLimit(message);
 }

@@ -1,15 +1,15 @@
 /** Runs the selected requirements against one subject, several at a time. */
 
-import { summarizeProfiles } from "../verdict/summarize-profiles.ts";
-import type { SubjectReport } from "../verdict/report.ts";
 import { whyNotApplicable } from "../requirements/applicability.ts";
 import type { Requirement } from "../requirements/requirement.ts";
-import { waitUntil } from "../stores/timing/deadline.ts";
-import { missingHooks } from "./prepare/missing-hooks.ts";
 import { openFileGaps } from "../stores/leaks/open-files.ts";
-import type { RequirementOutcome } from "./outcome.ts";
+import { waitUntil } from "../stores/timing/deadline.ts";
+import { failsRun, type RequirementOutcome } from "../verdict/outcome.ts";
+import type { RequirementReport, SubjectReport } from "../verdict/report.ts";
+import { summarizeProfiles } from "../verdict/summarize-profiles.ts";
+import { missingHooks } from "./prepare/missing-hooks.ts";
 import type { PreparedSubject } from "./prepare/prepare-subject.ts";
-import { runTasks, type TaskRun } from "./run-tasks.ts";
+import { type LoopOptions, RunLoop } from "./run-loop.ts";
 
 /** A progress event of a run. */
 export type RunEvent =
@@ -42,11 +42,13 @@ export type RunEvent =
       readonly report: SubjectReport;
     };
 
-export interface SubjectRun extends TaskRun {
+export interface SubjectRun extends LoopOptions {
+  /** If the run stops at its first failure, that failure aborts this. */
+  readonly bail: AbortController | undefined;
+  /** Whether to find out if a failure also occurs alone. */
+  readonly repeatsFailures: boolean;
   /** The selected requirements, including those that do not apply. */
   readonly selected: readonly Requirement[];
-  /** The whole suite, which `knownFailures` may name. */
-  readonly suite: readonly Requirement[];
   readonly observe: (event: RunEvent) => void;
   /** Errors that belong to no requirement. The caller adds to it during the run. */
   readonly errors: string[];
@@ -64,7 +66,7 @@ export function applicable(
 export function staleKnownFailures(
   prepared: PreparedSubject,
   suite: readonly Requirement[],
-  knownFailures: Readonly<Record<string, string>> = prepared.subject.knownFailures ?? {},
+  knownFailures: Readonly<Record<string, string>>,
 ): string[] {
   const applying = applicable(suite, prepared);
   return Object.keys(knownFailures).flatMap((id) => {
@@ -98,9 +100,7 @@ export async function runSubject(
     notApplicable: selected.length - chosen.length,
     ...(unmet.length > 0 && { notApplicableReasons: Object.fromEntries(unmet) }),
   });
-  const reports = await runTasks(prepared, chosen, run, (outcome) =>
-    observe({ type: "requirement-end", subject: name, outcome }),
-  );
+  const reports = await runAll(prepared, chosen, run);
   // Give uncaught errors from the last requirement time to surface.
   await waitUntil(() => true, 0);
   errors.push(...run.executor.takeErrors());
@@ -128,4 +128,28 @@ export async function runSubject(
   };
   observe({ type: "subject-end", subject: name, report });
   return report;
+}
+
+async function runAll(
+  prepared: PreparedSubject,
+  chosen: readonly Requirement[],
+  run: SubjectRun,
+): Promise<RequirementReport[]> {
+  const { bail, observe } = run;
+  const signal = bail === undefined ? run.signal : AbortSignal.any([run.signal, bail.signal]);
+  const loop = new RunLoop(prepared, chosen, { ...run, signal });
+  loop.start(chosen);
+  const ended = await Promise.all(
+    chosen.map(async (requirement) => {
+      const outcome = await loop.outcome(requirement);
+      if (outcome.report.notRun !== true)
+        observe({ type: "requirement-end", subject: prepared.subject.name, outcome });
+      if (failsRun(outcome.report)) bail?.abort();
+      return { requirement, calls: outcome.report.callCount ?? 0 };
+    }),
+  );
+  // The shortest failure of each cause is the cheapest to repeat, and the one that reports show.
+  for (const { requirement } of ended.toSorted((a, b) => a.calls - b.calls))
+    if (run.repeatsFailures) await loop.confirm(requirement, run.signal);
+  return await Promise.all(chosen.map(async (each) => (await loop.outcome(each)).report));
 }

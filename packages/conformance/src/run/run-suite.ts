@@ -1,20 +1,21 @@
 /** Runs the suite against one or more subjects and builds the report. */
 
-import { currentEnvironment } from "./environment.ts";
-import { kitVersion } from "./kit-version.ts";
-import type { Report, SubjectReport } from "../verdict/report.ts";
 import type { Requirement } from "../requirements/requirement.ts";
-import { CannotRunError } from "../subject/cannot-run-error.ts";
 import { type CheckOptions, resolveSettings } from "../stores/check-settings.ts";
-import { type Executor, inProcessExecutor } from "./executor.ts";
 import { trackHandles } from "../stores/leaks/handle-tracker.ts";
-import { describeRequirement } from "./outcome.ts";
-import { type PreparedSubject, prepareSubject } from "./prepare/prepare-subject.ts";
+import { captureStrayErrors, strayErrorLine } from "../stores/leaks/stray-errors.ts";
+import { CannotRunError } from "../subject/cannot-run-error.ts";
 import { refuseSameNames } from "../subject/refuse-same-names.ts";
+import type { Subject } from "../subject/subject.ts";
+import type { Report, SubjectReport } from "../verdict/report.ts";
+import { describeRequirement } from "./describe-requirement.ts";
+import { currentEnvironment } from "./environment.ts";
+import { type Executor, inProcessExecutor } from "./executor.ts";
+import { kitVersion } from "./kit-version.ts";
+import { type PreparedSubject, prepareSubject } from "./prepare/prepare-subject.ts";
+import type { LoopOptions } from "./run-loop.ts";
 import { applicable, type RunEvent, runSubject } from "./run-subject.ts";
 import { type Selection, selectRequirements } from "./select-requirements.ts";
-import { captureStrayErrors, strayErrorLine } from "../stores/leaks/stray-errors.ts";
-import type { Subject } from "../subject/subject.ts";
 
 /** The options of {@link runSuite}. All have defaults. */
 export interface RunOptions extends Selection, CheckOptions {
@@ -28,6 +29,8 @@ export interface RunOptions extends Selection, CheckOptions {
   readonly repeatFailures?: boolean | undefined;
   /** Accepted bugs of every subject, in addition to its own `knownFailures`. */
   readonly knownFailures?: Readonly<Record<string, string>> | undefined;
+  /** The ids of requirements that are accepted whether they fail or pass. */
+  readonly knownFlaky?: readonly string[] | undefined;
   /** Stops the run. The report then has the results so far, and marks the rest as not run. */
   readonly signal?: AbortSignal | undefined;
 }
@@ -60,7 +63,7 @@ export async function runSuiteOn(
   options: RunOptions,
 ): Promise<Report> {
   const date = new Date().toISOString();
-  const settings = resolveSettings(options);
+  const { settings } = executor;
   const selected = selectRequirements(suite, options);
   refuseSameNames(subjects);
   const bail = new AbortController();
@@ -85,11 +88,10 @@ export async function runSuiteOn(
       const report = await runSubject(prepared, {
         selected,
         suite,
-        settings,
         executor,
         signal: options.signal ?? new AbortController().signal,
         bail: options.bail === true ? bail : undefined,
-        knownFailures: { ...options.knownFailures, ...prepared.subject.knownFailures },
+        ...knownBugsOf(prepared.subject, options),
         repeatsFailures: options.repeatFailures ?? true,
         observe: options.observe ?? (() => {}),
         errors,
@@ -121,6 +123,15 @@ export async function runSuiteOn(
     stopTracking();
     stopCapturing();
   }
+}
+
+/** Merges the subject's list of accepted bugs with those of the options. */
+export function knownBugsOf(
+  subject: Subject,
+  { knownFailures, knownFlaky = [] }: Pick<RunOptions, "knownFailures" | "knownFlaky">,
+): Pick<LoopOptions, "knownFailures" | "knownFlaky"> {
+  const flaky = Object.fromEntries(knownFlaky.map((id) => [id, "accepted as flaky"]));
+  return { knownFailures: { ...flaky, ...knownFailures, ...subject.knownFailures }, knownFlaky };
 }
 
 function describeSelection(

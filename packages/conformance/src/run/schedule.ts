@@ -1,85 +1,36 @@
 /** Decides in which order requirements run, so that a run ends or fails early. */
 
 import type { Requirement } from "../requirements/requirement.ts";
-import type { LifeSettings } from "../stores/check-settings.ts";
-import { scenarioCount } from "../checks/splittable.ts";
+import type { CheckSettings } from "../stores/check-settings.ts";
+import type { Check } from "../stores/context.ts";
 
-/** A unit of work: a whole requirement, or one of its scenarios. */
+/** A unit of work: a whole check, or one of its parts. */
 export interface Task {
   readonly requirement: Requirement;
-  readonly scenario?: number;
+  readonly part?: number | undefined;
+  /** Whether the check goes on after a case has failed. Default: false. */
+  readonly continues?: boolean;
+  /** Whether it only finds out if a failure also occurs alone. Default: false. */
+  readonly isConfirmation?: boolean;
 }
 
-/** They mostly sleep, so they start at once and take no other task's place. */
-export const sleepingIds: readonly string[] = ["WATCH-038", "EXT-016", "EXT-019", "CORE-120"];
+const costs = ["sleeping", "basic", "short", "slow", "stress"] as const;
 
-/** Short checks for the mistakes that new backends make most often. */
-export const basicIds: readonly string[] = [
-  "CORE-001",
-  "CORE-123",
-  "CORE-082",
-  "CORE-044",
-  "CORE-100",
-  "CORE-102",
-  "CORE-107",
-  "WATCH-003",
-  "CONC-004",
-  "EXT-001",
-];
-
-/** Not stress requirements, but many times slower than the median. */
-export const slowIds: readonly string[] = [
-  "CORE-056",
-  "CORE-101",
-  "CORE-106",
-  "CORE-117",
-  "CORE-118",
-  "CORE-027",
-  "CONC-014",
-  "CORE-121",
-  "EXT-020",
-  "EXT-014",
-  "WATCH-020",
-  "SNAP-015",
-  "CONC-001",
-  "CONC-002",
-  "CONC-005",
-  "CONC-007",
-  "CONC-010",
-  "DUR-003",
-  "DUR-008",
-  "DUR-010",
-  "DUR-011",
-];
-
-const stages = ["sleeping", "basic", "short", "slow", "stress", "alone"] as const;
-
-/**
- * Orders the work. Short checks come first, because they find most bugs and explain them best.
- *
- * @param split Whether to make a task of each scenario.
- */
-export function schedule(
-  requirements: readonly Requirement[],
-  settings: LifeSettings,
-  { split }: { readonly split: boolean },
-): Task[] {
-  const tasks = requirements.flatMap((requirement): Task[] => {
-    const count = split ? scenarioCount(requirement.check, settings) : undefined;
-    if (count === undefined || count < 1) return [{ requirement }];
-    return Array.from({ length: count }, (_, scenario) => ({ requirement, scenario }));
-  });
-  const rank = ({ requirement }: Task): number => stages.indexOf(stageOf(requirement));
-  // Alternate between requirements, so that one failure can cancel the rest of its scenarios.
-  return tasks.toSorted((a, b) => rank(a) - rank(b) || (a.scenario ?? 0) - (b.scenario ?? 0));
+/** One task for each part of the check, if it has parts. */
+export function split(task: Task, { lives }: CheckSettings): Task[] {
+  const { parts }: Check = task.requirement.check;
+  // A time budget or a replay decides by itself which scenarios run.
+  if (parts === undefined || lives.seconds !== undefined || lives.only !== undefined) return [task];
+  return Array.from({ length: parts }, (_, part) => ({ ...task, part }));
 }
 
-type Stage = (typeof stages)[number];
+/** Short checks come first, because they find most bugs and explain them best. */
+export function schedule(tasks: readonly Task[]): Task[] {
+  // Alternate between requirements, so that one failure can cancel the rest of its parts.
+  return tasks.toSorted((a, b) => rankOf(a) - rankOf(b) || (a.part ?? 0) - (b.part ?? 0));
+}
 
-function stageOf({ id, isBroad, runsAlone }: Requirement): Stage {
-  if (runsAlone === true) return "alone";
-  if (sleepingIds.includes(id)) return "sleeping";
-  if (basicIds.includes(id)) return "basic";
-  if (isBroad === true) return "stress";
-  return slowIds.includes(id) ? "slow" : "short";
+function rankOf({ requirement: { cost, isBroad, runsAlone } }: Task): number {
+  if (runsAlone === true) return costs.length;
+  return costs.indexOf(cost ?? (isBroad === true ? "stress" : "short"));
 }

@@ -3,16 +3,6 @@
 import type { Profile, Requirement } from "../requirements/requirement.ts";
 import { CannotRunError } from "../subject/cannot-run-error.ts";
 
-/** Every profile, in the order of reports. */
-export const profiles: readonly Profile[] = [
-  "core",
-  "watch",
-  "snapshot",
-  "concurrency",
-  "durability",
-  "external",
-];
-
 /** Which requirements to run. An omitted field selects everything. */
 export interface Selection {
   /** Only requirements of these profiles. */

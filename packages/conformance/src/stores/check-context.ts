@@ -1,4 +1,4 @@
-/** The API that the runner gives to a requirement's check. */
+/** The public API of a check. The suite's own checks use the complete form in context.ts. */
 
 import type { Capabilities, ResourceRef, StoreBackend } from "@engenho/sdk";
 import type { Relay } from "./relay/relay.ts";
@@ -116,13 +116,4 @@ export interface CheckContext extends Instance {
   notApplicable?(reason: string): never;
   /** Adds a remark to the report, such as "ran 12 of 40 sequences before the time limit". */
   note?(text: string): void;
-}
-
-/** A context created by the runner. Contexts built by older programs lack these members. */
-export type RunnerContext = CheckContext & Required<Pick<CheckContext, "subject" | "lives">>;
-
-/** Skips the requirement if the context cannot run scenarios. */
-export function assertRunnerContext(context: CheckContext): asserts context is RunnerContext {
-  if (context.subject === undefined || context.lives === undefined)
-    context.skip("this check needs a context created by the suite's runner");
 }

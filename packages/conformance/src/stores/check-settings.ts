@@ -26,6 +26,10 @@ export interface CheckSettings {
   readonly lives: LifeSettings;
   /** Its default depends on the subject. */
   readonly maxHandles?: number | undefined;
+  /** Whether to leave the stores of a failed check. */
+  readonly keep?: boolean | undefined;
+  /** By the name of a subject, the directory in which to note its stores. */
+  readonly noteDirectories?: ReadonlyMap<string, string>;
 }
 
 /** Options that apply to every requirement of a run. */
@@ -70,19 +74,35 @@ export interface CheckOptions {
 /** A time budget below this many seconds selects quick mode. */
 const quickModeSeconds = 10;
 
-const randomScenarios = 2;
+/** The time budget of `--thorough`. */
+export const thoroughSeconds: number = 120;
 
-/** Whether the run is in quick mode. */
-export function isQuickMode({ seconds = 0 }: Partial<LifeSettings> = {}): boolean {
-  return seconds > 0 && seconds < quickModeSeconds;
+/** How many random scenarios follow the scripted ones of a stress requirement. */
+export const randomScenarios: number = 2;
+
+/** `minimal` is `quick` with smaller checks of pages and body sizes too. */
+export type RunSize = "minimal" | "quick" | "default" | "full";
+
+/** Decodes the public settings. */
+export function sizeOf(settings: {
+  readonly full?: boolean;
+  readonly lives?: Partial<LifeSettings>;
+}): RunSize {
+  const { seconds = 0, keepsLimits = false } = settings.lives ?? {};
+  if (seconds > 0 && seconds < quickModeSeconds) return keepsLimits ? "quick" : "minimal";
+  return settings.full === true ? "full" : "default";
+}
+
+export function isQuick(size: RunSize): boolean {
+  return size === "minimal" || size === "quick";
 }
 
 /** Fills in the defaults. */
 export function resolveSettings(options: CheckOptions): CheckSettings {
   const isCi = process.env["CI"] === "true";
-  const isQuick =
+  const wantsQuick =
     options.quick === true && options.full !== true && options.thoroughSeconds === undefined;
-  const seconds = isQuick ? 1 : options.thoroughSeconds;
+  const seconds = wantsQuick ? 1 : options.thoroughSeconds;
   const full = options.full ?? (isCi && (seconds ?? Infinity) >= quickModeSeconds);
   return {
     seed: options.seed ?? 1,
@@ -93,7 +113,7 @@ export function resolveSettings(options: CheckOptions): CheckSettings {
     lives: {
       count: randomScenarios,
       seconds,
-      ...(isQuick && { keepsLimits: true }),
+      ...(wantsQuick && { keepsLimits: true }),
       only: options.life,
     },
   };

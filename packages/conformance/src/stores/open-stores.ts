@@ -1,26 +1,29 @@
 /** Owns the stores that one requirement opens, and closes and removes all of them. */
 
 import type { StoreBackend, TcpEndpoint } from "@engenho/sdk";
-import { CallLog } from "./timing/call-log.ts";
 import { CannotRunError } from "../subject/cannot-run-error.ts";
-import type { Instance, StepListener } from "./check-context.ts";
-import { formatDuration, settleUnlessIdle, timedOut } from "./timing/deadline.ts";
 import { errorLine } from "../subject/error-line.ts";
-import { rememberSubject } from "../checks/fixtures/fixtures.ts";
-import { type Relay, startRelay } from "./relay/relay.ts";
-import { StoreHistory } from "./history/call-history.ts";
-import { noteLastCall } from "./timing/last-call.ts";
-import { openFilesBelow } from "./leaks/open-files.ts";
-import { currentScope, noteProgress, runOutsideScopes } from "./leaks/requirement-scope.ts";
-import { SkipSignal } from "./skip-signal.ts";
-import { type Opening, type StoreOwner, StoreInstance } from "./store-instance.ts";
 import { relatedEndings } from "../subject/store-name.ts";
 import type { Subject } from "../subject/subject.ts";
+import type { StepListener } from "./check-context.ts";
+import type { CheckSettings } from "./check-settings.ts";
+import type { Store } from "./context.ts";
+import { StoreHistory } from "./history/call-history.ts";
+import { openFilesBelow } from "./leaks/open-files.ts";
+import { currentScope, noteProgress, runOutsideScopes } from "./leaks/requirement-scope.ts";
 import {
   makeRelatedDirectory,
   makeTemporaryDirectory,
+  releaseDirectory,
   removeTemporaryDirectory,
 } from "./leaks/temporary-directories.ts";
+import { type Relay, startRelay } from "./relay/relay.ts";
+import { SkipSignal } from "./skip-signal.ts";
+import { type Opening, StoreInstance, type StoreOwner } from "./store-instance.ts";
+import { noteStore } from "./store-notes.ts";
+import { CallLog } from "./timing/call-log.ts";
+import { formatDuration, settleUnlessIdle, timedOut } from "./timing/deadline.ts";
+import { noteLastCall } from "./timing/last-call.ts";
 
 /** What went wrong while closing a requirement's stores, one line per problem. */
 export interface Closing {
@@ -32,11 +35,24 @@ export interface Closing {
   readonly isCleanupLate: boolean;
 }
 
+interface OpenStoresOptions extends Partial<Pick<StoreOwner, "throughHandle">> {
+  readonly calls?: CallLog;
+}
+
+const subjects = new WeakMap<StoreBackend, Subject>();
+
+/** The subject of a backend that the suite has opened. */
+export function subjectOf(backend: StoreBackend): Subject | undefined {
+  return subjects.get(backend);
+}
+
 /** Opens stores of a subject and keeps track of them. */
 export class OpenStores {
   readonly #subject: Subject;
   readonly #seed: number;
   readonly #calls: CallLog;
+  readonly #notes: string | undefined;
+  readonly #kept = new Set<string>();
   readonly #directories = new Set<string>();
   readonly #opening = new Set<Promise<unknown>>();
   readonly #backends: StoreBackend[] = [];
@@ -48,16 +64,22 @@ export class OpenStores {
   #missing: string | undefined;
   #ended = false;
 
-  constructor(subject: Subject, seed: number, calls: CallLog = new CallLog()) {
+  constructor(
+    subject: Subject,
+    { seed, keep = false, noteDirectories }: CheckSettings,
+    { calls = new CallLog(), throughHandle }: OpenStoresOptions = {},
+  ) {
+    this.#notes = noteDirectories?.get(subject.name);
     this.#subject = subject;
     this.#calls = calls;
     this.#seed = seed;
     this.#owner = {
       subject,
       calls,
+      keep,
+      throughHandle,
       track: (store, hook, open) => {
         const opening = this.#track(store, hook, open).finally(() => this.#opening.delete(opening));
-        opening.catch(calls.watchForStarvation());
         this.#opening.add(opening);
         return opening;
       },
@@ -73,7 +95,7 @@ export class OpenStores {
   }
 
   /** Opens a fresh store in a directory of its own. */
-  async openFresh(onStep?: StepListener): Promise<Instance> {
+  async openFresh(onStep?: StepListener): Promise<Store> {
     return await this.#openInstance(this.#fresh(), onStep);
   }
 
@@ -81,7 +103,7 @@ export class OpenStores {
    * Opens a fresh store whose first handle connects through a relay, if the subject has an
    * endpoint.
    */
-  async openRelayed(onStep?: StepListener): Promise<Instance> {
+  async openRelayed(onStep?: StepListener): Promise<Store> {
     const { endpoint } = this.#subject;
     if (endpoint === undefined) return await this.openFresh(onStep);
     const relay = await this.#startRelay(endpoint);
@@ -93,7 +115,7 @@ export class OpenStores {
   }
 
   /** Returns a store that has no handle yet, so that a check can disturb its creation. */
-  async prepareRelayed(): Promise<Instance> {
+  async prepareRelayed(): Promise<Store> {
     const { endpoint } = this.#subject;
     if (endpoint === undefined) throw new SkipSignal("the subject has no endpoint");
     return await this.#openInstance({ hook: "open", relay: await this.#startRelay(endpoint) });
@@ -108,9 +130,9 @@ export class OpenStores {
   }
 
   /** Opens fresh stores whose directories, and so their names, start with that of the first one. */
-  async openRelated(): Promise<Instance[]> {
+  async openRelated(): Promise<Store[]> {
     const stem = this.#makeDirectory();
-    const instances: Instance[] = [];
+    const instances: Store[] = [];
     for (const ending of relatedEndings) {
       const makeDirectory = (): string =>
         this.#makeDirectory(() => makeRelatedDirectory(stem, ending));
@@ -134,9 +156,10 @@ export class OpenStores {
     return { hook: "open", open: (context) => this.#subject.open(context) };
   }
 
-  async #openInstance(opening: Opening, onStep?: StepListener): Promise<Instance> {
+  async #openInstance(opening: Opening, onStep?: StepListener): Promise<StoreInstance> {
     const directory = opening.makeDirectory?.() ?? this.#makeDirectory();
-    const history = new StoreHistory(this.#calls.history, opening.original);
+    const history = new StoreHistory(this.#calls.history, directory, opening.original);
+    noteStore(this.#notes, { directory, seed: this.#seed, state: "open" });
     const instance = new StoreInstance(this.#owner, history, directory, this.#seed, onStep);
     return await instance.open(opening);
   }
@@ -180,7 +203,8 @@ export class OpenStores {
       }
     }
     const lateHandles = late.length;
-    for (const directory of this.#subject.cleanup === undefined ? [] : this.#directories) {
+    for (const directory of this.#directories) {
+      if (this.#kept.has(directory)) continue;
       try {
         if ((await settleUnlessIdle(this.#cleanUp(directory), boundMs, scope)) === timedOut)
           late.push(`cleanup() did not settle within ${formatDuration(boundMs)}`);
@@ -193,6 +217,17 @@ export class OpenStores {
 
   async #cleanUp(directory: string): Promise<void> {
     await this.#subject.cleanup?.({ directory, seed: this.#seed, step: () => {} });
+    noteStore(this.#notes, { directory, seed: this.#seed, state: "removed" });
+  }
+
+  /** Exempts those of these stores that still exist from removal, and returns them. */
+  keep(directories: readonly string[]): string[] {
+    for (const directory of directories.filter((each) => this.#directories.has(each))) {
+      this.#kept.add(directory);
+      releaseDirectory(directory);
+      noteStore(this.#notes, { directory, seed: this.#seed, state: "kept" });
+    }
+    return [...this.#kept];
   }
 
   /** The files still open below the stores' directories. */
@@ -209,6 +244,7 @@ export class OpenStores {
     const problems: string[] = [];
     for (const directory of this.#directories) {
       this.#directories.delete(directory);
+      if (this.#kept.has(directory)) continue;
       try {
         await removeTemporaryDirectory(directory);
       } catch (error) {
@@ -243,15 +279,15 @@ export class OpenStores {
     if (this.#ended) throw hasEnded();
     noteLastCall("open");
     const entry = store.start("open", hook, []);
-    const opened: unknown = await store.follow(entry, open);
+    const opened: unknown = await store.follow(entry, open, () => this.#calls.noteRejection(entry));
     if (!isBackend(opened)) {
       throw new CannotRunError(
         "the subject returned an object that is not a StoreBackend: it has no apply() or close()",
       );
     }
     noteProgress();
-    const backend = this.#calls.observe(opened, { store, entry });
-    rememberSubject(backend, this.#subject);
+    const backend = this.#calls.observe(opened, store, entry);
+    subjects.set(backend, this.#subject);
     // The requirement ended while this store was opening, so close it here.
     if (this.#ended) await backend.close();
     else this.#backends.push(backend);

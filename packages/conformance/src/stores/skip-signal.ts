@@ -1,12 +1,21 @@
 /** Errors that end a check without a pass or a failure. */
 
+import { causeChain } from "../subject/error-line.ts";
+
 /** Thrown by `context.skip`. Property tests wrap it, so look for it with {@link skipIn}. */
 export class SkipSignal extends Error {
   override readonly name = "SkipSignal";
 }
 
-/** Thrown when a timeout expires on an overloaded machine. The result is inconclusive. */
-export class InconclusiveSignal extends SkipSignal {}
+/** A time limit that something other than the backend explains. Checks pass it on like a skip. */
+export class ExcusedTimeout extends SkipSignal {
+  readonly excuse: string;
+
+  constructor(message: string, excuse: string) {
+    super(message);
+    this.excuse = excuse;
+  }
+}
 
 /** Thrown when a check finds that its requirement does not apply to this backend. */
 export class NotApplicableSignal extends SkipSignal {}
@@ -18,10 +27,5 @@ export function isSkip(error: unknown): boolean {
 
 /** Finds the skip signal in an error or its causes. */
 export function skipIn(error: unknown): SkipSignal | undefined {
-  let current = error;
-  for (let depth = 0; depth < 8 && current instanceof Error; depth++) {
-    if (current instanceof SkipSignal) return current;
-    current = current.cause;
-  }
-  return undefined;
+  return causeChain(error).find((each) => each instanceof SkipSignal);
 }

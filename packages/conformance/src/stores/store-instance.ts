@@ -3,24 +3,28 @@
 import { readdirSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { BackendError, type ResourceRef, type StoreBackend } from "@engenho/sdk";
-import { rejection } from "../checks/assertions.ts";
-import type { Relay } from "./relay/relay.ts";
 import { CannotRunError } from "../subject/cannot-run-error.ts";
-import type { Instance, Killed, StepListener } from "./check-context.ts";
 import { errorLine } from "../subject/error-line.ts";
+import { sourceOf } from "../subject/subject-source.ts";
+import type { Damage, OutsideWriter, StoreContext, Subject } from "../subject/subject.ts";
+import type { Instance, Killed, StepListener } from "./check-context.ts";
+import type { Store } from "./context.ts";
 import type { StoreHistory } from "./history/call-history.ts";
 import { killProcess } from "./kill/kill-process.ts";
 import { runScript, type Script } from "./kill/script.ts";
 import { currentScope, noteProgress, runOutsideScopes } from "./leaks/requirement-scope.ts";
+import type { Relay } from "./relay/relay.ts";
 import { isSkip, SkipSignal } from "./skip-signal.ts";
-import type { Damage, OutsideWriter, StoreContext, Subject } from "../subject/subject.ts";
-import { sourceOf } from "../subject/subject-source.ts";
-import { throughHandle } from "../checks/through-handle.ts";
+import { settleWithin } from "./timing/deadline.ts";
 
 /** The services that an instance needs from the owner of all of a requirement's stores. */
 export interface StoreOwner {
   readonly subject: Subject;
   readonly calls: { readonly hasGivenUp: boolean };
+  /** Whether an abandoned store must stay, because the user may want to look at it. */
+  readonly keep: boolean;
+  /** Makes an outside writer of a second handle. */
+  readonly throughHandle: ((other: StoreBackend, first: StoreBackend) => OutsideWriter) | undefined;
   /** Opens a backend that is closed when the requirement ends. */
   track(
     store: StoreHistory,
@@ -30,7 +34,7 @@ export interface StoreOwner {
   /** Stops tracking a backend that the caller has closed. */
   forget(backend: StoreBackend): void;
   /** Opens an instance in a new directory. */
-  openInstance(opening: Opening, onStep: StepListener | undefined): Promise<Instance>;
+  openInstance(opening: Opening, onStep: StepListener | undefined): Promise<StoreInstance>;
   /** Runs work that is aborted and awaited when the requirement ends. */
   whileOpen<T>(action: (signal: AbortSignal) => Promise<T>): Promise<T>;
   /** Removes an instance's directory and calls the subject's `cleanup`. */
@@ -52,8 +56,11 @@ export interface Opening {
   readonly makeDirectory?: () => string;
 }
 
-/** The implementation of {@link Instance}. */
-export class StoreInstance implements Instance {
+/** How long a failed case waits for its store to go, so that the next one adds no handles. */
+const abandonMs = 1_000;
+
+/** The implementation of {@link Store}. */
+export class StoreInstance implements Store {
   readonly #owner: StoreOwner;
   readonly #context: StoreContext;
   readonly #history: StoreHistory;
@@ -61,6 +68,9 @@ export class StoreInstance implements Instance {
   #relay: Relay | undefined;
   /** Additional handles opened by `openAgain`. */
   readonly #others: StoreBackend[] = [];
+  /** Its crash images that are not yet discarded. */
+  readonly #images = new Set<StoreInstance>();
+  #original: StoreInstance | undefined;
 
   constructor(
     owner: StoreOwner,
@@ -127,14 +137,17 @@ export class StoreInstance implements Instance {
     return (await this.left("cutPower")).backend;
   }
 
-  async left(by: "crash" | "cutPower", onStep?: StepListener): Promise<Instance> {
+  async left(by: "crash" | "cutPower", onStep?: StepListener): Promise<Store> {
     const end = this.#crashHook(by);
     const opening: Opening = {
       hook: by,
       open: (image) => end(this.#context, image),
       original: this.#history,
     };
-    return await named(by, this.#owner.openInstance(opening, onStep));
+    const image = await named(by, this.#owner.openInstance(opening, onStep));
+    image.#original = this;
+    this.#images.add(image);
+    return image;
   }
 
   async killed(script: Script): Promise<Killed> {
@@ -209,7 +222,7 @@ export class StoreInstance implements Instance {
   }
 
   async outside(): Promise<OutsideWriter> {
-    const { subject } = this.#owner;
+    const { subject, throughHandle } = this.#owner;
     if (subject.outside !== undefined) {
       const writer = await subject.outside(this.#context);
       return {
@@ -218,7 +231,7 @@ export class StoreInstance implements Instance {
         remove: (ref) => this.#history.hook("outside.remove", [ref], () => writer.remove(ref)),
       };
     }
-    if (this.backend.capabilities.sharing === "shared")
+    if (this.backend.capabilities.sharing === "shared" && throughHandle !== undefined)
       return throughHandle(await this.openAgain(), this.backend);
     throw new SkipSignal("the subject has no outside(), and the store is not shared");
   }
@@ -232,11 +245,22 @@ export class StoreInstance implements Instance {
   }
 
   async discard(): Promise<void> {
+    if (this.#original !== undefined) this.#original.#images.delete(this);
+    await this.#closeHandles();
+    await this.#owner.removeDirectory(this.#context.directory);
+  }
+
+  async abandon(): Promise<void> {
+    const images = [...this.#images].map((image) => image.abandon());
+    const own = this.#owner.keep ? this.#closeHandles() : this.discard();
+    await settleWithin(Promise.allSettled([own, ...images]), abandonMs);
+  }
+
+  async #closeHandles(): Promise<void> {
     for (const backend of [...this.#others, this.backend]) {
       await backend.close();
       this.#owner.forget(backend);
     }
-    await this.#owner.removeDirectory(this.#context.directory);
   }
 
   async #replace(way: "open" | "reopen"): Promise<StoreBackend> {
@@ -249,7 +273,8 @@ export class StoreInstance implements Instance {
     // A write that `close` stopped waiting for may still hold the lock. Retry for a minute.
     for (let left = this.#owner.calls.hasGivenUp ? 600 : 0; ; left--, await sleep(100)) {
       const opening = this.#owner.track(this.#history, way, () => open(this.#firstContext));
-      if (left > 0 && BackendError.is((await rejection(opening))?.value, "locked")) continue;
+      if (left > 0 && BackendError.is(await opening.catch((error: unknown) => error), "locked"))
+        continue;
       return (this.#backend = await named(way, opening));
     }
   }
@@ -259,7 +284,7 @@ export class StoreInstance implements Instance {
     this.#crashHook("crash"); // skips if the hook is missing
     const answers = script.clients.map(() => 0);
     let end:
-      | { readonly acknowledged: readonly number[]; readonly left: Promise<Instance> }
+      | { readonly acknowledged: readonly number[]; readonly left: Promise<Store> }
       | undefined;
     const onAnswer = (client: number): void => void (answers[client] = (answers[client] ?? 0) + 1);
     const onEnd = (): void => {

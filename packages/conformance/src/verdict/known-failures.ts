@@ -1,52 +1,41 @@
-/** Applies a list of accepted bugs to the results of a run. */
+/** Decides which failures a list of accepted bugs covers. */
 
-import { causeOf, pathToRoot } from "../report/failure-groups.ts";
-import { decides } from "./provisional.ts";
-import type { RequirementReport } from "./report.ts";
-import type { Subject } from "../subject/subject.ts";
-import type { RequirementOutcome } from "../run/outcome.ts";
+import { causeOf, type Failure, type Suite, withExplanations } from "./causes.ts";
+import { decides } from "./outcome.ts";
 
-/**
- * Turns an expected failure into a known failure, and an unexpected pass into a failure.
- *
- * @param results The results so far. An entry also covers the failures that share its cause.
- */
-export function applyKnownFailures(
-  outcome: RequirementOutcome,
-  { knownFailures = {}, isQuick }: Pick<Subject, "knownFailures"> & { readonly isQuick?: boolean },
-  results: readonly RequirementReport[],
-): RequirementOutcome {
-  const { story: _story, calls: _calls, life: _life, ...report } = outcome.report;
-  const reasons = new Map(Object.entries(knownFailures));
-  const own = reasons.get(report.id);
-  if (report.status === "passed" && own !== undefined) {
-    const condition = isQuick === true ? " if it also passes without --quick" : "";
-    const message = `passes although listed in knownFailures: remove it${condition}`;
-    return {
-      ...outcome,
-      report: { ...report, status: "failed", message, reason: own, unexpectedPass: true },
-    };
-  }
-  if (report.status !== "failed") return outcome;
-  const entry = [...reasons.keys()].find((id) => covers(id, outcome.report, results));
-  const reason = own ?? (entry && `${reasons.get(entry)} (same cause as ${entry})`);
-  if (reason === undefined) return outcome;
-  return { ...outcome, report: { ...report, status: "known-failure", reason } };
+/** The accepted bugs of a run, and the facts that decide what else they cover. */
+export interface Accepted {
+  /** The reason for each listed requirement. */
+  readonly reasons: ReadonlyMap<string, string>;
+  /** The listed requirements that may also pass. */
+  readonly flaky: readonly string[];
+  /** Whether the run is so small that it may miss a listed bug. */
+  readonly isQuick: boolean;
+  /** The run's failures, in any order. Only those of listed requirements and suspects matter. */
+  readonly failures: readonly Failure[];
+  readonly suite: Suite;
 }
 
-function covers(
+/** Why a failure is accepted. Undefined if it is not. */
+export function reasonFor(failure: Failure, accepted: Accepted): string | undefined {
+  const { reasons } = accepted;
+  if (reasons.has(failure.id)) return reasons.get(failure.id);
+  const entry = [...reasons.keys()].find((id) => covers(id, failure, accepted));
+  return entry && `${reasons.get(entry)} (same cause as ${entry})`;
+}
+
+/** Whether an entry for this requirement accepts the failure. */
+export function covers(
   id: string,
-  failure: RequirementReport,
-  results: readonly RequirementReport[],
+  failure: Failure,
+  { failures, suite }: Pick<Accepted, "failures" | "suite">,
 ): boolean {
-  const listed = results.find((each) => each.id === id);
-  // Its own check is not selected, or has not finished.
-  if (listed === undefined || listed.notRun === true) return failure.violates === id;
-  if (listed.status !== "failed" || (decides(failure) && !decides(listed))) return false;
+  if (failure.id === id) return true;
+  const own = failures.filter((each) => each.id === id);
+  if (own.length === 0) return failure.violates === id;
+  if (decides(failure) && !own.some(decides)) return false;
   // Two hangs, for example, have nothing but their kind to show that they are one bug.
   if (failure.origin === failure.failureKind) return false;
-  // An entry covers what relies on it, but never a more basic requirement: that may be a new bug.
-  return pathToRoot(failure, results).some(
-    (step) => step.violates === id || causeOf(step) === causeOf(listed),
-  );
+  const causes = new Set([id, ...own.map(causeOf)]);
+  return withExplanations(failure, failures, suite).some((each) => causes.has(causeOf(each)));
 }

@@ -2,7 +2,20 @@
 
 import type { Capabilities } from "@engenho/sdk";
 import type { Profile, Requirement } from "../requirements/requirement.ts";
-import type { FailureKind } from "../run/findings.ts";
+
+/**
+ * How a requirement failed: an `assertion` of its check, the `rejection` of a call that should
+ * have succeeded, any other `error`, a `timeout`, a failed `close`, a `leak`, or a `stray`
+ * (uncaught) error.
+ */
+export type FailureKind =
+  | "assertion"
+  | "rejection"
+  | "error"
+  | "timeout"
+  | "close"
+  | "leak"
+  | "stray";
 
 /** The status of one requirement. */
 export type RequirementStatus = "passed" | "failed" | "skipped" | "known-failure";
@@ -31,8 +44,8 @@ export interface RequirementReport {
   /** The result. */
   readonly status: RequirementStatus;
   /**
-   * Set if the result is inconclusive: a timeout expired while the machine was overloaded. The
-   * status is `skipped`, and the message gives the measured slowdown.
+   * Set if the result is inconclusive: something other than the backend, such as an overloaded
+   * machine, explains a timeout. The status is `skipped`, and the message gives the reason.
    */
   readonly notJudged?: true;
   /** Set if the run was stopped before this requirement finished. The status is `skipped`. */
@@ -46,6 +59,8 @@ export interface RequirementReport {
   readonly failureKind?: FailureKind;
   /** The requirement that the failed assertion enforces, if that may differ from this one. */
   readonly violates?: string;
+  /** A requirement that the check relies on, but whose bug cannot have caused this failure. */
+  readonly rulesOut?: string;
   /** Where the failure arose: an assertion, an error or a leak. Only compare it with others. */
   readonly origin?: string;
   /** The number of calls, hooks and events on the store up to the failure. */
@@ -74,6 +89,8 @@ export interface RequirementReport {
   readonly reason?: string;
   /** Set if the requirement passed although it is listed in `knownFailures`. */
   readonly unexpectedPass?: true;
+  /** The directories of the stores that `--keep` left. */
+  readonly keptStores?: readonly string[];
 }
 
 /** A call, hook or watch event in the trace of a failure, or a count of omitted ones. */

@@ -1,8 +1,7 @@
 /** Counts a subject's results per profile and gives each profile a verdict. */
 
-import { profiles } from "../run/select-requirements.ts";
-import type { Profile } from "../requirements/requirement.ts";
-import { decides } from "./provisional.ts";
+import { type Profile, profiles } from "../requirements/requirement.ts";
+import { decides, failsRun } from "./outcome.ts";
 import type {
   ProfileReport,
   ProfileResult,
@@ -40,12 +39,7 @@ export function summarizeProfiles(
 }
 
 function resultOf(requirements: readonly RequirementReport[]): ProfileResult {
+  if (requirements.some(failsRun)) return "not-conformant";
   const binding = requirements.filter(decides);
-  if (
-    binding.some(({ status }) => status === "failed") ||
-    requirements.some(({ unexpectedPass }) => unexpectedPass)
-  ) {
-    return "not-conformant";
-  }
   return binding.every(({ status }) => status === "passed") ? "conformant" : "partial";
 }

@@ -4,31 +4,24 @@ import { relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { shellQuote } from "@engenho/sdk/internal";
 import { beforeAll, describe, test, vi } from "vitest";
-import { failsRun } from "../verdict/provisional.ts";
-import { replayOptions } from "../report/replay-command.ts";
-import type { RequirementReport } from "../verdict/report.ts";
+import { limitOptions, replayOptions } from "../report/replay-command.ts";
 import { traceLines } from "../report/trace-lines.ts";
 import { requirements as suite } from "../requirements/index.ts";
-import type { Requirement } from "../requirements/requirement.ts";
-import {
-  type CheckOptions,
-  type CheckSettings,
-  resolveSettings,
-} from "../stores/check-settings.ts";
-import { trackHandles } from "../stores/leaks/handle-tracker.ts";
+import { profiles, type Requirement } from "../requirements/requirement.ts";
+import { inProcessExecutor } from "../run/executor.ts";
 import { prepareSubject } from "../run/prepare/prepare-subject.ts";
-import { checkRequirement } from "../run/run-attempt.ts";
+import { RunLoop } from "../run/run-loop.ts";
 import { applicable, staleKnownFailures } from "../run/run-subject.ts";
-import { profiles } from "../run/select-requirements.ts";
+import { knownBugsOf, type RunOptions } from "../run/run-suite.ts";
+import { type CheckOptions, resolveSettings } from "../stores/check-settings.ts";
+import { trackHandles } from "../stores/leaks/handle-tracker.ts";
 import { captureStrayErrors } from "../stores/leaks/stray-errors.ts";
 import type { Subject } from "../subject/subject.ts";
-import { Admission, handleLimit } from "../run/admission.ts";
-import { isDisturbed, Repeats } from "../run/repeats.ts";
-import { type RequirementOutcome } from "../run/outcome.ts";
-import { applyKnownFailures } from "../verdict/known-failures.ts";
+import { failsRun } from "../verdict/outcome.ts";
+import type { RequirementReport } from "../verdict/report.ts";
 
 /** The options of {@link conformance}. All have defaults. */
-export interface ConformanceOptions extends CheckOptions {
+export interface ConformanceOptions extends CheckOptions, Pick<RunOptions, "knownFlaky"> {
   /** The requirements to run. Default: all. */
   readonly requirements?: readonly Requirement[] | undefined;
 }
@@ -50,32 +43,14 @@ export function conformance(subject: Subject, options: ConformanceOptions = {}):
   const requirements = options.requirements ?? suite;
   describe(subject.name, async () => {
     const prepared = await prepareSubject(subject, settings);
+    const applying = applicable(requirements, prepared);
+    const known = knownBugsOf(subject, options);
+    // A known failure may name a requirement that this call leaves out.
+    const whole = [...requirements, ...suite];
+    const { signal } = new AbortController();
     // Vitest limits the number of tests at once.
-    const admission = new Admission({
-      checks: requirements.length,
-      handles: handleLimit(subject, settings.maxHandles),
-    });
-    const results: RequirementReport[] = [];
-    const repeats = new Repeats(settings.timeoutMs);
-    const run = async (requirement: Requirement): Promise<RequirementOutcome> => {
-      const check = (): Promise<RequirementOutcome> =>
-        checkRequirement(prepared, requirement, settings);
-      const first = await admission.run(requirement, check);
-      results.push(first.report);
-      const accepted = {
-        knownFailures: subject.knownFailures ?? {},
-        isQuick: settings.lives.keepsLimits === true,
-      };
-      const known = applyKnownFailures(first, accepted, results);
-      const hasFailed = first.report.status === "failed" && failsRun(known.report);
-      if (!hasFailed && !isDisturbed(first)) return known;
-      const alone: Requirement = { ...requirement, runsAlone: true };
-      return applyKnownFailures(
-        await admission.run(alone, () => repeats.judge(first, check)),
-        accepted,
-        results,
-      );
-    };
+    const executor = inProcessExecutor(settings, requirements.length);
+    const loop = new RunLoop(prepared, applying, { ...known, executor, suite: whole, signal });
 
     beforeAll(() => {
       const stopTracking = trackHandles();
@@ -87,12 +62,11 @@ export function conformance(subject: Subject, options: ConformanceOptions = {}):
       };
     });
 
-    for (const problem of staleKnownFailures(prepared, requirements)) {
+    for (const problem of staleKnownFailures(prepared, whole, known.knownFailures)) {
       test("knownFailures", () => {
         throw new Error(problem);
       });
     }
-    const applying = applicable(requirements, prepared);
     for (const profile of profiles) {
       const members = applying.filter((requirement) => requirement.profile === profile);
       if (members.length === 0) continue;
@@ -103,8 +77,9 @@ export function conformance(subject: Subject, options: ConformanceOptions = {}):
           const name = `${requirement.id} ${requirement.level} ${requirement.title}`;
           test(name, limits, async ({ skip, task }) => {
             refuseFakeTimers();
-            const { report, details } = await run(requirement);
-            if (failsRun(report)) throw failure(report, details, subject, settings);
+            await loop.confirm(requirement, signal);
+            const { report, details } = await loop.outcome(requirement);
+            if (failsRun(report)) throw failure(report, details, subject, options);
             // Lets a JSON report tell these from tests that were skipped for a missing hook or
             // server.
             if (report.notApplicable === true) Object.assign(task.meta, { notApplicable: true });
@@ -129,8 +104,9 @@ function failure(
   report: RequirementReport,
   details: string | undefined,
   { module }: Subject,
-  { seed, full, lives }: CheckSettings,
+  given: ConformanceOptions,
 ): Error {
+  const { seed, full, lives } = resolveSettings(given);
   const path = module?.startsWith("file:")
     ? shellQuote(relative(process.cwd(), fileURLToPath(module)))
     : "<subject file>";
@@ -143,7 +119,7 @@ function failure(
   const message = [
     `${report.message} (seed ${seed})`,
     ...traceLines(report).map((line) => `  ${line}`),
-    `Repeat: npx conformance ${path} ${options}`,
+    `Repeat: npx conformance ${[path, ...limitOptions(given), options].join(" ")}`,
   ].join("\n");
   // The stack of a failed assertion points into the suite. Other stacks may point at the bug.
   const error = new Error(message, report.failureKind === "assertion" ? {} : { cause: details });

@@ -1,11 +1,12 @@
 /** Minimal backends and requirements for testing the runner. */
 
 import { defaultCapabilities, type StoreBackend } from "@engenho/sdk";
-import type { CheckContext } from "../../src/stores/check-context.ts";
-import { runSuite, type RunOptions } from "../../src/run/run-suite.ts";
+import type { Requirement } from "../../src/requirements/requirement.ts";
+import { type RunOptions, runSuite } from "../../src/run/run-suite.ts";
+import { completeContext } from "../../src/stores/complete-context.ts";
+import type { Context } from "../../src/stores/context.ts";
 import type { Subject } from "../../src/subject/subject.ts";
 import type { RequirementReport, SubjectReport } from "../../src/verdict/report.ts";
-import type { Requirement } from "../../src/requirements/requirement.ts";
 
 function nothing(): Promise<never> {
   return Promise.reject(new Error("not in this fake"));
@@ -47,7 +48,7 @@ export function fakeSubject(parts: Partial<Subject> = {}): Subject {
 /** A requirement with this id. By default it is a MUST of the core profile. */
 export function requirement(
   id: string,
-  check: (context: CheckContext) => Promise<void> | void,
+  check: (context: Context) => Promise<void> | void,
   parts: Partial<Requirement> = {},
 ): Requirement {
   return {
@@ -55,7 +56,7 @@ export function requirement(
     level: "MUST",
     profile: "core",
     title: `title of ${id}`,
-    check: async (context) => check(context),
+    check: async (context) => check(completeContext(context)),
     ...parts,
   };
 }
@@ -79,7 +80,7 @@ export async function runAll(
 
 /** Runs one check against one subject. */
 export async function runOne(
-  check: (context: CheckContext) => Promise<void> | void,
+  check: (context: Context) => Promise<void> | void,
   subject?: Subject,
   options?: RunOptions,
 ): Promise<RequirementReport> {

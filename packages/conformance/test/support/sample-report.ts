@@ -1,8 +1,8 @@
 /** Builds reports of any size for testing the renderers. */
 
 import { defaultCapabilities } from "@engenho/sdk";
-import { profiles } from "../../src/run/select-requirements.ts";
-import { summarizeProfiles } from "../../src/verdict/summarize-profiles.ts";
+import { requirements as suite } from "../../src/requirements/index.ts";
+import { profiles } from "../../src/requirements/requirement.ts";
 import type {
   Report,
   RequirementReport,
@@ -10,7 +10,7 @@ import type {
   SelectedRequirement,
   SubjectReport,
 } from "../../src/verdict/report.ts";
-import { requirements as suite } from "../../src/requirements/index.ts";
+import { summarizeProfiles } from "../../src/verdict/summarize-profiles.ts";
 
 /**
  * Chooses a result from the indexes of the requirement and the subject. Undefined means not

@@ -1,18 +1,13 @@
 /** Turns scripts into the checks of requirements. */
 
-import { assertRunnerContext, type CheckContext } from "../../stores/check-context.ts";
-import { isQuickMode } from "../../stores/check-settings.ts";
-import { splittable } from "../splittable.ts";
-import { notApplicable } from "./not-applicable.ts";
+import { isQuick, randomScenarios } from "../../stores/check-settings.ts";
+import { type Check, type Context, withOwnStores } from "../../stores/context.ts";
 import { Random } from "./random.ts";
 import { runScenario } from "./run-scenario.ts";
 import { resized, variation } from "./scripts.ts";
 import type { Script } from "./step.ts";
 import { reopenAndVerify } from "./steps/crashes.ts";
 import { verifyAll } from "./steps/writes.ts";
-import { hasOwnStores, withOwnStores } from "../own-stores.ts";
-
-type Check = (context: CheckContext) => Promise<void>;
 
 /** The largest step size in quick mode. */
 const quickSize = 24;
@@ -24,16 +19,15 @@ const quickSize = 24;
 export function scenario(...script: Script): Check {
   return withOwnStores(async (context) => {
     const unmet = await runFocused(context, script);
-    if (unmet !== undefined) notApplicable(context, `the check needs ${unmet}`);
+    if (unmet !== undefined) context.notApplicable(`the check needs ${unmet}`);
   });
 }
 
 /** Like `scenario`, for a limit that many real systems have. `--quick` does not reduce its size. */
 export function limitScenario(...script: Script): Check {
   return withOwnStores((context) => {
-    const { lives } = context;
-    const whole = lives?.keepsLimits === true && { lives: { ...lives, seconds: undefined } };
-    return scenario(...script)({ ...context, ...whole });
+    const size = context.size === "quick" ? "default" : context.size;
+    return scenario(...script)({ ...context, size });
   });
 }
 
@@ -47,8 +41,8 @@ export function scenarioNeeding(
 ): Check {
   return withOwnStores(async (context) => {
     if (hook === "outside") {
-      if (context.subject?.outside === undefined) requireSecondHandle(context);
-    } else if (context.subject?.[hook] === undefined) context.skip(`the subject has no ${hook}()`);
+      if (context.subject.outside === undefined) requireSecondHandle(context);
+    } else if (context.subject[hook] === undefined) context.skip(`the subject has no ${hook}()`);
     else if (context.subject.reopen === undefined) context.skip("the subject has no reopen()");
     else if (hook === "cutPower" && context.subject.crash === undefined)
       context.skip("the subject has no crash()");
@@ -56,20 +50,19 @@ export function scenarioNeeding(
   });
 }
 
-function requireSecondHandle({ capabilities, subject, skip }: CheckContext): void {
+function requireSecondHandle({ capabilities, subject, skip }: Context): void {
   if (capabilities.sharing !== "shared")
     skip("the subject has no outside(), and the store is not shared");
-  if (subject?.reopen === undefined) skip("the subject has no reopen()");
+  if (subject.reopen === undefined) skip("the subject has no reopen()");
 }
 
 /** Returns what a required step needed in order to run; undefined if every required step ran. */
-async function runFocused(context: CheckContext, script: Script): Promise<string | undefined> {
-  assertRunnerContext(context);
-  const isReduced = isQuickMode(context.lives) && script.some(({ size }) => size > 1_000);
+async function runFocused(context: Context, script: Script): Promise<string | undefined> {
+  const isReduced = isQuick(context.size) && script.some(({ size }) => size > 1_000);
   const sized = isReduced ? resized(script, (size) => (size > 100 ? quickSize : size)) : script;
   const { unmetRequirement, notes } = await runScenario(context, 0, [...sized, verifyAll()]);
-  if (isReduced) context.note?.(`quick mode reduced step sizes above 100 to ${quickSize}`);
-  if (unmetRequirement === undefined) for (const note of notes) context.note?.(note);
+  if (isReduced) context.note(`quick mode reduced step sizes above 100 to ${quickSize}`);
+  if (unmetRequirement === undefined) for (const note of notes) context.note(note);
   return unmetRequirement;
 }
 
@@ -88,50 +81,44 @@ interface StressScenarios {
  */
 export function stressScenarios({ scripts, stepPool }: StressScenarios): Check {
   const check: Check = async (context) => {
-    assertRunnerContext(context);
-    const { count, seconds, only, scenario: assigned } = context.lives;
-    const perRound = scripts.length + count;
-    const isQuick = isQuickMode(context.lives);
-    const deadline = performance.now() + 1_000 * (seconds ?? 0);
-    const notes = new Set<string>();
+    const { stressSeconds: seconds, replay, part } = context;
+    const perRound = scripts.length + randomScenarios;
+    const deadline = performance.now() + 1_000 * seconds;
     const run = async (number: number): Promise<void> => {
       const random = new Random(context.seed + number);
       const script = scripts[number % perRound] ?? random.some([...stepPool, ...stepPool], 30);
-      const varied = isQuick
+      const varied = isQuick(context.size)
         ? resized(script, (size) => Math.min(size, quickSize))
         : variation(script, Math.floor(number / perRound), random);
       const steps = [...varied, verifyAll(), reopenAndVerify()];
-      const result = await runScenario({ ...context, isStress: true }, number, steps);
-      for (const note of result.notes) notes.add(note);
+      await context.runCase(async () => {
+        const { notes } = await runScenario({ ...context, isStress: true }, number, steps);
+        for (const note of notes) context.note(note);
+      });
     };
     let done = 0;
-    if (only !== undefined) {
-      await run(Number.parseInt(only, 10));
-    } else if (assigned !== undefined) {
-      await run(assigned);
-    } else if (isQuick) {
+    if (replay !== undefined) {
+      await run(Number.parseInt(replay, 10));
+    } else if (part !== undefined) {
+      await run(part);
+    } else if (isQuick(context.size)) {
       // Start with a random scenario, which has some of everything. Three seconds count as one
       // scenario on any machine.
-      while (done < (seconds ?? 0) / 3) await run(perRound - 1 + done++);
-      notes.add(
+      while (done < seconds / 3) await run(perRound - 1 + done++);
+      context.note(
         `quick mode ran ${done} of ${perRound} scenarios, with step sizes of at most ${quickSize}`,
       );
     } else {
       while (done < perRound || performance.now() < deadline) await run(done++);
       if (done > perRound)
-        notes.add(`ran ${done} scenarios in ${seconds} s (the default is ${perRound})`);
+        context.note(`ran ${done} scenarios in ${seconds} s (the default is ${perRound})`);
     }
-    for (const note of notes) context.note?.(note);
   };
-  return splittable(withOwnStores(check), ({ count }) => scripts.length + count);
+  return Object.assign(withOwnStores(check), { parts: scripts.length + randomScenarios });
 }
 
 /** A check whose new stores connect through a relay, if the subject has an `endpoint`. */
 export function throughRelay(check: Check): Check {
-  const relayed: Check = (context) => {
-    const openAnother: CheckContext["openAnother"] = (onStep) =>
-      context.openRelayed?.(onStep) ?? context.openAnother(onStep);
-    return check({ ...context, openAnother });
-  };
-  return hasOwnStores(check) ? withOwnStores(relayed) : relayed;
+  const relayed: Check = (context) => check({ ...context, openAnother: context.openRelayed });
+  return check.hasOwnStores === true ? withOwnStores(relayed) : relayed;
 }

@@ -1,13 +1,12 @@
 /** Closes, reopens and replaces a scenario's store. */
 
 import type { ResourceRef } from "@engenho/sdk";
+import type { Store } from "../../stores/context.ts";
 import { rejection } from "../assertions.ts";
-import type { Instance } from "../../stores/check-context.ts";
+import { enforcing } from "../violations.ts";
 import { Model } from "./model.ts";
 import type { Scenario } from "./scenario.ts";
 import { Watches } from "./watches.ts";
-import { settleWithin } from "../../stores/timing/deadline.ts";
-import { enforcing } from "../violations.ts";
 
 /** Closes every handle, and checks that the watches end: with an error if the store has failed. */
 export async function closeHandles(scenario: Scenario, isFailed = false): Promise<void> {
@@ -48,7 +47,7 @@ export async function discardStore(scenario: Scenario): Promise<void> {
 }
 
 /** Discards the store and continues with one of its crash images. The model stays. */
-export async function continueWithImage(scenario: Scenario, image: Instance): Promise<void> {
+export async function continueWithImage(scenario: Scenario, image: Store): Promise<void> {
   await discardStore(scenario);
   scenario.forgetExternalWriter();
   scenario.instance = image;
@@ -68,12 +67,9 @@ export async function replaceWithNewStore(scenario: Scenario): Promise<void> {
   scenario.watches = new Watches(scenario);
 }
 
-/** How long a failed scenario waits for its store to go, so that shrinking adds no handles. */
-const abandonMs = 1_000;
-
 /** Closes the store of a failed scenario. If that hangs, the runner closes it later. */
 export async function abandonStore(scenario: Scenario): Promise<void> {
   scenario.watches.release();
   for (const handle of scenario.handles) void rejection(handle.close());
-  await settleWithin(rejection(scenario.instance.discard()), abandonMs);
+  await scenario.instance.abandon();
 }

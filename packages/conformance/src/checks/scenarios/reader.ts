@@ -9,7 +9,7 @@ import {
   withResultTimeout,
   LimitError,
 } from "../../stores/timing/result-timeout.ts";
-import { isSkip, InconclusiveSignal } from "../../stores/skip-signal.ts";
+import { isSkip, ExcusedTimeout } from "../../stores/skip-signal.ts";
 import type { OpenWatch, ReaderGroup, SavedCursor, WatchRequest } from "./open-watch.ts";
 import { Random } from "./random.ts";
 import { describeReference } from "./references.ts";
@@ -144,7 +144,7 @@ export class Reader {
       const { promise, resolve } = Promise.withResolvers<void>();
       this.#wake = resolve;
       await waitFor(promise, missing).catch((error: unknown) => {
-        const isLimit = error instanceof LimitError || error instanceof InconclusiveSignal;
+        const isLimit = error instanceof LimitError || error instanceof ExcusedTimeout;
         if (!isLimit || !this.#replica.hasSkippedChange) throw error;
         const message = `${this.name} did not deliver ${missing}, although it has delivered later writes`;
         throw attribute(

@@ -1,15 +1,16 @@
 /** Runs one scenario, and shrinks it to its shortest failing form if it fails. */
 
-import { errorLine } from "../../subject/error-line.ts";
-import { nextTurn } from "../../stores/timing/next-turn.ts";
-import { LimitError } from "../../stores/timing/result-timeout.ts";
 import { currentScope } from "../../stores/leaks/requirement-scope.ts";
 import { isSkip } from "../../stores/skip-signal.ts";
-import { ScenarioError } from "./scenario-error.ts";
+import { nextTurn } from "../../stores/timing/next-turn.ts";
+import { LimitError } from "../../stores/timing/result-timeout.ts";
+import { errorLine } from "../../subject/error-line.ts";
+import { hasSameCause } from "../failure-cause.ts";
 import { failureContext } from "./failure-context.ts";
 import { abandonStore, discardStore } from "./lifecycle.ts";
 import { needs } from "./needs.ts";
 import { Random } from "./random.ts";
+import { ScenarioError } from "./scenario-error.ts";
 import { Scenario, type ScenarioContext } from "./scenario.ts";
 import type { Script, Step } from "./step.ts";
 import { useHandle } from "./verify.ts";
@@ -58,7 +59,7 @@ export async function runScenario(
   const seed = context.seed + number;
   const random = new Random(seed);
   const all = script.map((each, index) => ({ ...each, seed: random.below(2 ** 31), index }));
-  const { only } = context.lives;
+  const { replay: only } = context;
   const result = await runSteps(context, seed, only === undefined ? all : selectSteps(all, only));
   if (!("error" in result)) return result;
   const { error, steps, trace } = only === undefined ? await shrink(context, seed, result) : result;
@@ -148,6 +149,8 @@ async function shrink(context: ScenarioContext, seed: number, first: Failure): P
       if (!isSkip(error)) throw error;
     });
     if (result === undefined || !("error" in result)) return false;
+    // How far shrinking gets depends on the clock, so it must not change what the failure is.
+    if (!hasSameCause(result.error, first.error)) return false;
     smallest = result;
     return true;
   };

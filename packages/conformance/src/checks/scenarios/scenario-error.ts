@@ -5,15 +5,15 @@ import { AssertionError } from "node:assert";
 /** A failure together with the trace of steps that led to it. */
 export class ScenarioError extends AssertionError {
   /** One line per step. The last step is the one that failed. */
-  readonly story: readonly string[];
+  readonly steps: readonly string[];
   /** The argument of `--scenario` that repeats exactly these steps. */
-  readonly life: string;
+  readonly scenario: string;
   /** Whether it failed without any of the steps that its requirement is about. */
   readonly inSetUp: boolean = false;
 
-  constructor(message: string, story: readonly string[], life: string) {
+  constructor(message: string, steps: readonly string[], scenario: string) {
     super({ message });
-    this.story = story;
-    this.life = life;
+    this.steps = steps;
+    this.scenario = scenario;
   }
 }

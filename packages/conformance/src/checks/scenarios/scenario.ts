@@ -14,6 +14,11 @@ import {
   type ResourceRef,
   type StoreBackend,
 } from "@engenho/sdk";
+import type { Context, Store } from "../../stores/context.ts";
+import { currentScope, noteProgress } from "../../stores/leaks/requirement-scope.ts";
+import { settleWithin, timedOut } from "../../stores/timing/deadline.ts";
+import { withResultTimeout } from "../../stores/timing/result-timeout.ts";
+import type { OutsideWriter } from "../../subject/subject.ts";
 import {
   assert,
   assertBytes,
@@ -25,15 +30,11 @@ import {
   show,
   violate,
 } from "../assertions.ts";
-import { throughHandle } from "../through-handle.ts";
 import { fixturesOf } from "../fixtures/fixtures.ts";
 import { preconditionsOf } from "../fixtures/kind-capabilities.ts";
-import type { Instance, RunnerContext } from "../../stores/check-context.ts";
-import { settleWithin, timedOut } from "../../stores/timing/deadline.ts";
 import { mapConcurrently } from "../map-concurrently.ts";
-import { withResultTimeout } from "../../stores/timing/result-timeout.ts";
-import { currentScope, noteProgress } from "../../stores/leaks/requirement-scope.ts";
-import type { OutsideWriter } from "../../subject/subject.ts";
+import { throughHandle } from "../through-handle.ts";
+import { attribute, enforcing } from "../violations.ts";
 import { BodyFactory, describeEntry, type Entry } from "./bodies.ts";
 import { type Condition, unconditional } from "./conditions.ts";
 import { Model, type Present, sameBytes } from "./model.ts";
@@ -42,7 +43,6 @@ import type { Random } from "./random.ts";
 import { describeReference, populate, type Population } from "./references.ts";
 import type { WatchHost } from "./watch-host.ts";
 import { Watches } from "./watches.ts";
-import { attribute, enforcing } from "../violations.ts";
 
 /** A snapshot and the entries in it. */
 export interface TakenSnapshot {
@@ -67,7 +67,7 @@ interface StorageSteps {
  * A stress scenario checks more at every step. A focused one checks little else, so that one bug
  * fails few requirements.
  */
-export type ScenarioContext = RunnerContext & { readonly isStress?: boolean };
+export type ScenarioContext = Context & { readonly isStress?: boolean };
 
 /** Says how the stored version relates to a new one, which decides an apply's `operation`. */
 function describeStored(stored: Entry | undefined, next: Entry): string {
@@ -94,7 +94,7 @@ export class Scenario implements WatchHost {
   /** Limits of this scenario that the report should mention. */
   readonly notes: Set<string> = new Set();
   /** The store. Its `backend` is the first handle. */
-  instance: Instance;
+  instance: Store;
   /** Additional handles. */
   others: StoreBackend[] = [];
   /** The handle that calls go to. */
@@ -135,7 +135,7 @@ export class Scenario implements WatchHost {
 
   private constructor(
     context: ScenarioContext,
-    instance: Instance,
+    instance: Store,
     random: Random,
     steps: StorageSteps,
   ) {
@@ -168,7 +168,7 @@ export class Scenario implements WatchHost {
 
   /** How many crash images may be open at once. A subject with `steps` gets one at every step. */
   get maxImages(): number {
-    const { handles = Infinity, hasSteps } = this.context;
+    const { handles, hasSteps } = this.context;
     return hasSteps
       ? Infinity
       : Math.max(1, handles - (this.#externalWriter === undefined ? 1 : 2));

@@ -226,7 +226,7 @@ export const reconnect: Call = {
   async fill(store, size) {
     if (size === "large") return;
     await store.witness();
-    store.instance.recordFault?.("all connections are cut and refused");
+    store.instance.recordFault("all connections are cut and refused");
     store.relay?.block();
     await writeBacklog(store, size);
     store.situation = "the handle missed writes while it could not connect";
@@ -236,7 +236,7 @@ export const reconnect: Call = {
     await listing;
   },
   async prepare(store, size) {
-    store.instance.recordFault?.("all connections are cut");
+    store.instance.recordFault("all connections are cut");
     store.relay?.cut();
     store.relay?.pause();
     await writeBacklog(store, size);

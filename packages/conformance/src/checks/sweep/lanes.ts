@@ -1,10 +1,10 @@
 /** Runs the jobs of a check side by side, each in stores of its own. */
 
-import { isOutage } from "../assertions.ts";
-import { isLocked, retryUntilRecovered } from "../outages.ts";
-import type { CheckContext, Instance } from "../../stores/check-context.ts";
+import type { Context, Store } from "../../stores/context.ts";
 import { currentScope } from "../../stores/leaks/requirement-scope.ts";
+import { isOutage } from "../assertions.ts";
 import { mapConcurrently } from "../map-concurrently.ts";
+import { isLocked, retryUntilRecovered } from "../outages.ts";
 import { type Lanes, TrackedStore } from "./tracked-store.ts";
 
 /** The handle under test, and a witness. */
@@ -21,18 +21,19 @@ export interface Lane extends Pick<Lanes, "context" | "isStopped"> {
 
 /** Throws the first failure, once the other lanes have stopped opening handles. */
 export async function inLanes<Job>(
-  context: CheckContext,
+  context: Context,
   jobs: readonly Job[],
   run: (job: Job, lane: Lane) => Promise<void>,
 ): Promise<void> {
   const lanes: Lanes = { context, progress: 0, isStopped: false };
-  const count = Math.floor((context.handles ?? handlesPerLane) / handlesPerLane);
+  const count = Math.floor(context.handles / handlesPerLane);
   const failures: unknown[] = [];
   // A subject's `disconnect` may be coarser than one store, which a relay never is.
-  const concurrency = context.subject?.endpoint === undefined ? 1 : Math.min(count, mostLanes);
+  const concurrency = context.subject.endpoint === undefined ? 1 : Math.min(count, mostLanes);
   await mapConcurrently(jobs, concurrency, async (job, index) => {
     try {
-      if (!lanes.isStopped) await run(job, laneOf(lanes, context.seed + index));
+      if (!lanes.isStopped)
+        await context.runCase(() => run(job, laneOf(lanes, context.seed + index)));
     } catch (error) {
       lanes.isStopped = true;
       failures.push(error);
@@ -49,10 +50,8 @@ function despiteOtherLanes<T>(call: () => Promise<T>): Promise<T> {
 
 function laneOf(lanes: Lanes, seed: number): Lane {
   const { context } = lanes;
-  const openInstance = (how?: "unopened"): Promise<Instance> =>
-    how === "unopened"
-      ? (context.prepareRelayed?.() ?? context.skip("the runner cannot disturb a first open"))
-      : (context.openRelayed?.() ?? context.openAnother());
+  const openInstance = (how?: "unopened"): Promise<Store> =>
+    how === "unopened" ? context.prepareRelayed() : context.openRelayed();
   return {
     context,
     seed,
@@ -67,9 +66,10 @@ function laneOf(lanes: Lanes, seed: number): Lane {
         return result;
       } catch (error) {
         // The trace shows the store that was active last, which may be another lane's.
-        store.instance.recordFault?.("ends");
+        store.instance.recordFault("ends");
         currentScope()?.history?.markFailure(error);
         await store.relay?.release();
+        await store.instance.abandon();
         throw error;
       }
     },

@@ -1,10 +1,9 @@
 /** Sweeps faults over the messages of calls: once each, for a long time, or over and over. */
 
-import type { CheckContext } from "../../stores/check-context.ts";
-import { isQuickMode } from "../../stores/check-settings.ts";
+import { isQuick } from "../../stores/check-settings.ts";
+import type { Context } from "../../stores/context.ts";
 import { unblockedNow } from "../../stores/timing/blocked-time.ts";
 import { recoveryTimeoutMs } from "../../stores/timing/result-timeout.ts";
-import { notApplicable } from "../scenarios/not-applicable.ts";
 import { Random } from "../scenarios/random.ts";
 import { type Call, firstOpen, repeatsWrites, type Size } from "./calls.ts";
 import { inLanes } from "./lanes.ts";
@@ -19,11 +18,11 @@ import {
 } from "./trial.ts";
 
 /** Runs the planned trials of each call, and verifies the store after each. */
-export async function sweep(context: CheckContext, calls: readonly Call[]): Promise<void> {
+export async function sweep(context: Context, calls: readonly Call[]): Promise<void> {
   const extent = extentOf(context);
   const jobs = calls
     .flatMap((call) => call.sizes.map((size) => ({ call, size })))
-    .filter(({ size }) => size === "small" || !isQuickMode(context.lives));
+    .filter(({ size }) => size === "small" || !isQuick(context.size));
   let strikes = 0;
   await inLanes(context, jobs, async ({ call, size }, lane) => {
     const runPlan = async (run: (trial: Trial) => Promise<TrialResult>): Promise<void> => {
@@ -43,7 +42,7 @@ export async function sweep(context: CheckContext, calls: readonly Call[]): Prom
       await store.verifyReopened();
     });
   });
-  if (strikes === 0) notApplicable(context, "these calls send nothing through the relay");
+  if (strikes === 0) context.notApplicable("these calls send nothing through the relay");
 }
 
 /** A fault that lasts until a timeout, for up to `most` messages of a call. */
@@ -54,7 +53,7 @@ export interface LongFault extends Disturbance {
 
 /** Gives each trial a store of its own, so that the trials wait side by side. */
 export async function sweepSideBySide(
-  context: CheckContext,
+  context: Context,
   faults: readonly LongFault[],
 ): Promise<void> {
   const counts = new Map<Call, MessageCounts>();
@@ -70,7 +69,7 @@ export async function sweepSideBySide(
       (message): Trial => ({ ...fault, size: "small", message }),
     ),
   );
-  if (trials.length === 0) notApplicable(context, "these calls send nothing through the relay");
+  if (trials.length === 0) context.notApplicable("these calls send nothing through the relay");
   await inLanes(context, trials, (trial, lane) =>
     lane.withStore(async (store) => {
       await setUp(store, trial.call, trial.size);
@@ -92,7 +91,7 @@ const faultsThatProveReconnecting = 3;
 
 /** Repeats faults on one handle for each call, and then passes the handle to `afterwards`. */
 export async function wearOut(
-  context: CheckContext,
+  context: Context,
   jobs: readonly Wear[],
   afterwards: (store: TrackedStore) => Promise<void>,
 ): Promise<void> {
@@ -111,7 +110,7 @@ export async function wearOut(
         await store.recover();
         // A back-off or a circuit breaker may grow until it exceeds the time limit.
         if (unblockedNow() - started > recoveryTimeoutMs() / 4) {
-          context.note?.(`stopped after ${faults} faults, because recovery had become slow`);
+          context.note(`stopped after ${faults} faults, because recovery had become slow`);
           break;
         }
         // A subject's `disconnect` may have missed the connection so far.
@@ -133,10 +132,9 @@ function wearingTrials({ call, rounds }: Wear, counts: MessageCounts, random: Ra
   });
 }
 
-function extentOf({ subject, lives, full }: CheckContext): Extent {
-  if (subject?.endpoint === undefined) return "disconnect";
-  if (isQuickMode(lives)) return "quick";
-  return full ? "full" : "default";
+function extentOf({ subject, size }: Context): Extent {
+  if (subject.endpoint === undefined) return "disconnect";
+  return size === "minimal" ? "quick" : size;
 }
 
 function counting(call: Call, size: Size): Trial {

@@ -10,15 +10,15 @@ import {
   type StoreBackend,
   type WriteOptions,
 } from "@engenho/sdk";
-import { fail, rejection } from "../assertions.ts";
-import { Fixtures } from "../fixtures/fixtures.ts";
-import { aiming, type AimingRelay } from "../../stores/relay/relay.ts";
-import type { CheckContext, Instance } from "../../stores/check-context.ts";
+import type { Context, Store } from "../../stores/context.ts";
 import { backendErrorIn } from "../../stores/history/fault-judge.ts";
-import { errorLine } from "../../subject/error-line.ts";
+import { aiming, type AimingRelay } from "../../stores/relay/relay.ts";
 import { isSkip } from "../../stores/skip-signal.ts";
 import { unblockedNow } from "../../stores/timing/blocked-time.ts";
 import { withRecoveryTimeout } from "../../stores/timing/result-timeout.ts";
+import { errorLine } from "../../subject/error-line.ts";
+import { fail, rejection } from "../assertions.ts";
+import { Fixtures } from "../fixtures/fixtures.ts";
 import { wait } from "../scenarios/pause.ts";
 import { Random } from "../scenarios/random.ts";
 import { Mirror } from "./mirror.ts";
@@ -26,7 +26,7 @@ import { type OpenWrite, PossibleState, type Values } from "./possible-state.ts"
 
 /** What the stores of one check share. */
 export interface Lanes {
-  readonly context: CheckContext;
+  readonly context: Context;
   /**
    * Counts the long faults that have ended. Each restarts the time limits of all stores, because a
    * held transaction may lock more than its own store.
@@ -42,7 +42,7 @@ const optionalReconnectMs = 2_000;
 const targetNames = 20;
 
 export class TrackedStore {
-  readonly instance: Instance;
+  readonly instance: Store;
   readonly lanes: Lanes;
   readonly capabilities: Capabilities;
   readonly fixtures: Fixtures;
@@ -61,7 +61,7 @@ export class TrackedStore {
   #values = 0;
   #targets = 0;
 
-  constructor(instance: Instance, lanes: Lanes, seed: number) {
+  constructor(instance: Store, lanes: Lanes, seed: number) {
     const { capabilities, subject } = lanes.context;
     this.instance = instance;
     this.lanes = lanes;
@@ -269,7 +269,7 @@ export class TrackedStore {
     }
     if (this.mustReconnect || waitedMs < this.#reconnectMs) return false;
     this.#reconnectMs = 0;
-    this.lanes.context.note?.(
+    this.lanes.context.note(
       "after a fault, a handle neither wrote again soon nor reported that it had failed, so it was reopened",
     );
     return true;

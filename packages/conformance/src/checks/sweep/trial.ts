@@ -68,7 +68,7 @@ export async function runTrial(store: TrackedStore, trial: Trial): Promise<Trial
   const fault = describeFault(trial, relay !== undefined);
   const data = trial.size === "large" ? " with much data" : "";
   store.situation = `during ${trial.call.text}${data}, ${fault}`;
-  if (trial.message !== Infinity) store.instance.recordFault?.(fault);
+  if (trial.message !== Infinity) store.instance.recordFault(fault);
 
   const striking = relay?.aim(trial, trial.message);
   const calls = new RunningCalls(store, trial, prepared);
@@ -223,7 +223,7 @@ async function disconnectAt(
 ): Promise<void> {
   if (stage >= turnStages) await wait(2 ** (stage - turnStages));
   else for (let turn = 0; turn < stage; turn++) await nextTurn();
-  const reconnect = await store.instance.disconnect?.();
+  const reconnect = await store.instance.disconnect();
   // Let the call notice the break before the connection can come back.
   await settleWithin(ended, 10);
   await reconnect?.();

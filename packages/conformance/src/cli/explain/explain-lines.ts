@@ -1,9 +1,9 @@
 /** Formats the explanation of one requirement. */
 
 import { existsSync } from "node:fs";
-import { isProvisional } from "../../verdict/provisional.ts";
 import { applicability } from "../../requirements/applicability.ts";
 import type { Requirement } from "../../requirements/requirement.ts";
+import { isProvisional } from "../../run/describe-requirement.ts";
 import type { Paint } from "../paint.ts";
 import { wrap } from "../wrap.ts";
 

@@ -1,7 +1,7 @@
 /** Formats the list of requirements. */
 
-import { isProvisional } from "../../verdict/provisional.ts";
 import type { Requirement } from "../../requirements/requirement.ts";
+import { isProvisional } from "../../run/describe-requirement.ts";
 import { align } from "../align.ts";
 
 /** One line for each requirement: id, level, profile, title, and whether it is provisional. */

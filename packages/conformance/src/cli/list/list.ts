@@ -1,11 +1,11 @@
 /** `conformance list`: the requirements, for people or as JSON. */
 
 import { UsageError } from "@engenho/sdk/internal";
-import { selectRequirements } from "../../run/select-requirements.ts";
-import { isProvisional } from "../../verdict/provisional.ts";
+import { applicability } from "../../requirements/applicability.ts";
 import { requirements } from "../../requirements/index.ts";
 import type { Requirement } from "../../requirements/requirement.ts";
-import { applicability } from "../../requirements/applicability.ts";
+import { isProvisional } from "../../run/describe-requirement.ts";
+import { selectRequirements } from "../../run/select-requirements.ts";
 import { profileNamed, readOptions } from "../read-options.ts";
 import type { Subcommand } from "../subcommand.ts";
 import { listLines } from "./list-lines.ts";

@@ -1,11 +1,12 @@
 /** The expandable details of a requirement's row: messages, traces and the replay command. */
 
+import { outcomeOf } from "../../verdict/outcome.ts";
+import type { Report, RequirementReport } from "../../verdict/report.ts";
 import { type Markup, markup } from "../markup.ts";
 import { pieces } from "../prose.ts";
 import { replayCommand } from "../replay-command.ts";
-import type { Report, RequirementReport } from "../../verdict/report.ts";
 import { traceLines } from "../trace-lines.ts";
-import { outcomeOf, outcomeWords } from "../wording.ts";
+import { outcomeWords } from "../wording.ts";
 
 /** A result that one or more subjects share. */
 interface Entry {

@@ -1,9 +1,10 @@
 /** The main table: one row per requirement, one column per subject. */
 
-import { profiles } from "../../run/select-requirements.ts";
-import { type Markup, markup } from "../markup.ts";
+import { profiles } from "../../requirements/requirement.ts";
+import { type Outcome, outcomeOf } from "../../verdict/outcome.ts";
 import type { Report, RequirementReport, SelectedRequirement } from "../../verdict/report.ts";
-import { type Outcome, outcomeOf, outcomeWords, profilesOf } from "../wording.ts";
+import { type Markup, markup } from "../markup.ts";
+import { outcomeWords, profilesOf } from "../wording.ts";
 import { detail, sentence } from "./detail.ts";
 
 /**

@@ -7,9 +7,6 @@ import { HistoryRecorder } from "../../checks/history-recorder.ts";
 import { checkLinearizability } from "../../checks/linearizability/check-linearizability.ts";
 import type { Operation } from "../../checks/linearizability/operation.ts";
 import { showBriefly } from "../../checks/linearizability/show-history.ts";
-import { findStaleRead, relaxReads } from "../../checks/sessions.ts";
-import type { CheckContext } from "../../stores/check-context.ts";
-import { isQuickMode } from "../../stores/check-settings.ts";
 import {
   abortAtEveryDelay,
   abortOneWrite,
@@ -29,6 +26,9 @@ import {
   watchAll,
   writeWithoutWaiting,
 } from "../../checks/scenarios/index.ts";
+import { findStaleRead, relaxReads } from "../../checks/sessions.ts";
+import { isQuick } from "../../stores/check-settings.ts";
+import type { Context } from "../../stores/context.ts";
 import { allOf } from "../applicability.ts";
 import { concurrencyMust } from "../chapters.ts";
 import {
@@ -48,6 +48,22 @@ import {
   type Stage,
 } from "./programs.ts";
 
+/** A history is judged by what single calls return, through one handle or two. */
+const rulesOfHistories = [
+  "CORE-044",
+  "CORE-045",
+  "CORE-082",
+  "CORE-060",
+  "CORE-040",
+  "CORE-041",
+  "CORE-043",
+  "CORE-051",
+  "CORE-080",
+  "EXT-008",
+  "CONC-013",
+  "CONC-017",
+];
+
 export const concurrencyHistoryRequirements: readonly Requirement[] = [
   concurrencyMust({
     id: "CONC-001",
@@ -55,6 +71,8 @@ export const concurrencyHistoryRequirements: readonly Requirement[] = [
       'With `reads: "linearizable"`, concurrent applies, gets and deletes are linearizable: one order of the calls, consistent with real time, explains every result.',
     why: "Controllers that see inconsistent histories undo each other's work. Tests with a single client cannot find this.",
     fix: "Answer each read with a state from after the read was called. Never reuse the result of a read that started earlier.",
+    cost: "slow",
+    reliesOn: rulesOfHistories,
     check: historiesAreLinearizable,
     appliesTo: declares("reads", "linearizable"),
   }),
@@ -64,6 +82,8 @@ export const concurrencyHistoryRequirements: readonly Requirement[] = [
       'With `reads: "read-your-writes"`, writes are linearizable, a client sees its own writes or newer ones, and its reads never go back to an older revision.',
     why: "A client that sees its write and then the previous state repeats the write.",
     fix: "Keep each client on one replica, or make a replica wait until it has everything that the client has seen.",
+    cost: "slow",
+    reliesOn: rulesOfHistories,
     check: sessionGuaranteesHold,
     appliesTo: declares("reads", "read-your-writes"),
   }),
@@ -86,6 +106,7 @@ export const concurrencyHistoryRequirements: readonly Requirement[] = [
       "With linearizable reads, a list during concurrent writes shows all of its resources at a single point in time.",
     why: "Otherwise a caller compares versions of resources that never existed together.",
     fix: "Read all items from one version of the store: an immutable map, a read transaction or a single list call to the system.",
+    cost: "slow",
     check: scenario(applyAll(), ...repeat(2, readDuringWrites({ verb: "list", reads: 4 }))),
     appliesTo: declares("reads", "linearizable"),
   }),
@@ -108,6 +129,8 @@ export const concurrencyHistoryRequirements: readonly Requirement[] = [
       "Of several concurrent applies and deletes with the same `ifRevision`, exactly one takes effect. The others reject with `conflict`, or `not_found` for a delete of a deleted resource.",
     why: "Otherwise one client's delete succeeds while another client's apply reports that it replaced the same resource.",
     fix: "Compare the revision and write atomically, under one lock or in one statement.",
+    cost: "basic",
+    reliesOn: ["CORE-044", "CORE-045", "CORE-082"],
     check: scenario(applyAll(), ...repeat(8, raceOnRevision({ writers: 4 }))),
     appliesTo: supportsPreconditions("replace", "delete"),
   }),
@@ -132,6 +155,7 @@ export const concurrencyHistoryRequirements: readonly Requirement[] = [
       "A watch resumed from the cursor of a list taken during concurrent writes misses nothing after that list.",
     why: "Controllers list and then watch. A change that falls between the two is never seen.",
     fix: "Get the items and the cursor from the same version of the store. If that is impossible, get the cursor first.",
+    cost: "slow",
     check: scenario(applyAll(), ...repeat(3, readDuringWrites({ verb: "list", reads: 6 }))),
     appliesTo: allOf(supportsWatch, declares("resume", true)),
   }),
@@ -141,6 +165,8 @@ export const concurrencyHistoryRequirements: readonly Requirement[] = [
       "A write with outcome `unknown` takes effect before the next write to that resource is acknowledged, or never. A write with outcome `none` never takes effect.",
     why: "An abandoned delete that arrives late removes what its caller has created since.",
     fix: "Before the next write to the resource, wait for the earlier one or find out its result. Send each write with the revision that it expects.",
+    cost: "slow",
+    reliesOn: ["CORE-056"],
     check: scenario(
       abortAtEveryDelay({ rewrite: true }),
       waitForLateEffects(),
@@ -156,6 +182,7 @@ export const concurrencyHistoryRequirements: readonly Requirement[] = [
     why: "Replicas rely on `ifRevision` to exclude each other. A lock inside one process cannot do that.",
     fix: "Let the system compare and write in one atomic operation: a transaction, a script or a conditional request. Reading the revision first and then writing leaves a gap for the other handle.",
     appliesTo: allOf(declares("sharing", "shared"), supportsAnyPrecondition),
+    reliesOn: ["CORE-044", "CORE-045", "CORE-082", "CORE-018", "EXT-008"],
     check: scenarioNeeding("reopen", raceTwoHandles({ rounds: 40 })),
   }),
   concurrencyMust({
@@ -168,12 +195,13 @@ export const concurrencyHistoryRequirements: readonly Requirement[] = [
       declares("sharing", "shared"),
       supportsPreconditions("create", "replace", "delete"),
     ),
+    reliesOn: ["CORE-044", "CORE-045", "CORE-082", "EXT-008", "CONC-013"],
     check: scenarioNeeding("reopen", raceTwoBatches({ rounds: 4 })),
   }),
 ];
 
 /** Uses two handles if the store is shared. */
-async function historiesAreLinearizable(context: CheckContext): Promise<void> {
+async function historiesAreLinearizable(context: Context): Promise<void> {
   const { backend, capabilities } = context;
   const isShared = capabilities.sharing === "shared";
   const backends = [backend, ...(isShared ? [await context.openAgain()] : [])] as const;
@@ -182,7 +210,7 @@ async function historiesAreLinearizable(context: CheckContext): Promise<void> {
   );
 }
 
-async function sessionGuaranteesHold(context: CheckContext): Promise<void> {
+async function sessionGuaranteesHold(context: Context): Promise<void> {
   await forPrograms(context, readingProgram, [context.backend], (history) => {
     const back = findStaleRead(history);
     if (back !== undefined)
@@ -192,7 +220,7 @@ async function sessionGuaranteesHold(context: CheckContext): Promise<void> {
 }
 
 async function forPrograms(
-  { seed, full, lives, note }: CheckContext,
+  { seed, full, size, note }: Context,
   programs: Arbitrary<Program>,
   backends: Stage["backends"],
   checkHistory: (history: readonly Operation[]) => void,
@@ -207,9 +235,9 @@ async function forPrograms(
       await runProgram(program, scheduler, { backends, refs, recorder });
       checkHistory(recorder.history);
     },
-    { seed, numRuns, timeLimitMs: isQuickMode(lives) ? 10_000 : Infinity },
+    { seed, numRuns, timeLimitMs: isQuick(size) ? 10_000 : Infinity },
   );
-  if (completed < numRuns) note?.(`quick mode ran ${completed} of ${numRuns} random programs`);
+  if (completed < numRuns) note(`quick mode ran ${completed} of ${numRuns} random programs`);
 }
 
 /**

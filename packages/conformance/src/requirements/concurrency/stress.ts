@@ -64,7 +64,7 @@ export const concurrencyStressRequirements: readonly Requirement[] = [
     title: "In any sequence of calls by one client, each result follows from the calls before it.",
     why: "State bugs often need several calls to appear, such as rewriting an earlier body or deleting after a conflict.",
     fix: "Read the trace step by step. The last result is the wrong one.",
-    isBroad: true,
+    cost: "stress",
     check: stressScenarios({
       scripts: [
         [
@@ -139,7 +139,7 @@ export const concurrencyStressRequirements: readonly Requirement[] = [
       "The store stays consistent with its results however calls overlap, including concurrent reads, unawaited writes and aborted calls.",
     why: "Two overlapping calls can corrupt state that only a much later call reveals.",
     fix: "Check what concurrent calls on one resource share: caches, queues and signals.",
-    isBroad: true,
+    cost: "stress",
     check: stressScenarios({
       scripts: [
         [
@@ -206,7 +206,8 @@ export const concurrencyStressRequirements: readonly Requirement[] = [
       "Every guarantee still holds with more than a thousand resources, and after more than a thousand overlapping writes.",
     why: "Paged reads and compactions have several steps, and writes can land between those steps only in a large store.",
     fix: "Read all pages at one version of the store. Keep the writes that arrive while a log is being compacted.",
-    isBroad: true,
+    cost: "stress",
+    reliesOn: ["CORE-118"],
     check: stressScenarios({
       scripts: [
         [

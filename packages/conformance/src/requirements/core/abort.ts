@@ -1,11 +1,11 @@
 /** CORE-055 and CORE-056: aborted calls. */
 
 import { assertEqual, assertResolves, rejection } from "../../checks/assertions.ts";
-import { assertVerbsReject, isRead, verbCalls } from "../../checks/verb-calls.ts";
 import { applyNamed } from "../../checks/fixtures/apply-manifests.ts";
 import { fixturesOf } from "../../checks/fixtures/fixtures.ts";
-import type { CheckContext } from "../../stores/check-context.ts";
 import { abortAtEveryDelay, scenario, waitForLateEffects } from "../../checks/scenarios/index.ts";
+import { assertVerbsReject, isRead, verbCalls } from "../../checks/verb-calls.ts";
+import type { Context } from "../../stores/context.ts";
 import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 
@@ -24,11 +24,12 @@ export const abortRequirements: readonly Requirement[] = [
       "An `apply` or `delete` that is aborted in flight reports its outcome correctly. If it resolves, it took effect. If the outcome is `none`, it never takes effect. The resource is always in its old or its new state.",
     why: "A caller that aborts a write uses the outcome to decide whether to read the resource again.",
     fix: "Report `none` only until the write is sent to the system, and `unknown` after that. Never stop halfway through a write.",
+    cost: "slow",
     check: scenario(abortAtEveryDelay({ rewrite: false }), waitForLateEffects()),
   }),
 ];
 
-async function abortedSignalsReject({ backend }: CheckContext): Promise<void> {
+async function abortedSignalsReject({ backend }: Context): Promise<void> {
   const present = await applyNamed(backend, "present");
   const read = () => assertResolves(backend.get(present.ref, present.format), "get");
   const { revision } = await read();

@@ -2,7 +2,6 @@
 
 import { assertEqual, assertRejects } from "../../checks/assertions.ts";
 import { maxBodyBytesOf } from "../../checks/fixtures/kind-capabilities.ts";
-import type { CheckContext } from "../../stores/check-context.ts";
 import {
   applyAll,
   applyManySizes,
@@ -11,6 +10,7 @@ import {
   deleteOne,
   makeInvalidCalls,
   reapplyAll,
+  recreateSome,
   repeat,
   replaceAll,
   revertAndRecreate,
@@ -22,7 +22,7 @@ import {
   writeSameNameEverywhere,
   writeWithoutWaiting,
 } from "../../checks/scenarios/index.ts";
-import { notApplicable } from "../../checks/scenarios/not-applicable.ts";
+import type { Context } from "../../stores/context.ts";
 import { coreMust } from "../chapters.ts";
 import { supportsPreconditions } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
@@ -43,6 +43,7 @@ export const applyRequirements: readonly Requirement[] = [
       "Applying the stored bytes again returns `unchanged` and keeps the revision. Applying the same bytes in another format replaces the resource.",
     why: "Reconcilers apply the same manifest every few seconds. A new revision each time would wake every watcher for nothing.",
     fix: "Compare the new envelope, including its format, with the stored one. Do it after checking preconditions and before writing.",
+    reliesOn: ["CORE-065"],
     check: scenario(applyAll(), reapplyAll(), applyOtherEncodings()),
   }),
   coreMust({
@@ -119,6 +120,7 @@ export const applyRequirements: readonly Requirement[] = [
     why: "Without this, a cleanup job can delete a resource that another client has just recreated.",
     fix: "Compare the revision and delete atomically, as for `apply`.",
     appliesTo: supportsPreconditions("delete"),
+    cost: "basic",
     check: scenario(tryPreconditions({ violate: ["delete"] })),
   }),
   coreMust({
@@ -127,18 +129,19 @@ export const applyRequirements: readonly Requirement[] = [
       "Applying a deleted resource returns `created`, and nothing of the deleted resource remains.",
     why: "A recreated resource must start clean, or old fields reappear.",
     fix: "Look for tombstones and caches that are keyed only by the reference.",
-    check: scenario(revertAndRecreate(), revertAndRecreate()),
+    reliesOn: ["CORE-080"],
+    check: scenario(applyAll(), recreateSome()),
   }),
 ];
 
-async function malformedManifestsAreRejected(context: CheckContext): Promise<void> {
+async function malformedManifestsAreRejected(context: Context): Promise<void> {
   const { backend, capabilities } = context;
   const cases = malformedManifests().filter(({ format, body }) => {
     const own = maxBodyBytesOf(capabilities, format === "hcl" ? "Job" : "ConfigMap");
     const limit = Math.min(own, capabilities.maxBodyBytes);
     return capabilities.formats.includes(format) && body.length <= limit;
   });
-  if (cases.length === 0) notApplicable(context, "the backend accepts no built-in format");
+  if (cases.length === 0) context.notApplicable("the backend accepts no built-in format");
   for (const { what, format, body } of cases) {
     const applying = `apply of ${what} as ${format}`;
     await assertRejects(backend.apply(format, body), "invalid_manifest", applying, {

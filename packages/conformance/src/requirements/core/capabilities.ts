@@ -9,13 +9,11 @@ import {
   fail,
   rejection,
 } from "../../checks/assertions.ts";
-import { assertKept } from "../../checks/kept-fields.ts";
-import { referenceCalls, verbCalls } from "../../checks/verb-calls.ts";
 import { Fixtures, fixturesOf } from "../../checks/fixtures/fixtures.ts";
 import {
+  acceptsOtherKinds,
   namedKinds,
   preconditionsOf,
-  acceptsOtherKinds,
 } from "../../checks/fixtures/kind-capabilities.ts";
 import {
   largestManifest,
@@ -25,8 +23,10 @@ import {
   tooLargeManifest,
 } from "../../checks/fixtures/large-manifests.ts";
 import { suiteFormats } from "../../checks/fixtures/suite-manifest.ts";
-import type { CheckContext } from "../../stores/check-context.ts";
+import { assertKept } from "../../checks/kept-fields.ts";
 import { scenario, writeEveryFormat } from "../../checks/scenarios/index.ts";
+import { referenceCalls, verbCalls } from "../../checks/verb-calls.ts";
+import type { Context } from "../../stores/context.ts";
 import { condition } from "../applicability.ts";
 import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
@@ -109,7 +109,7 @@ const allowed: Readonly<Record<string, readonly (string | number | boolean)[]>> 
 };
 const knownVerbs = defaultCapabilities.verbs;
 
-async function capabilitiesAreValid({ backend, capabilities }: CheckContext): Promise<void> {
+async function capabilitiesAreValid({ backend, capabilities }: Context): Promise<void> {
   for (const [capability, values] of Object.entries(allowed)) {
     const value: unknown = Reflect.get(capabilities, capability);
     assert(
@@ -160,10 +160,7 @@ function assertSubset(
   );
 }
 
-async function undeclaredVerbsAreUnsupported({
-  backend,
-  capabilities,
-}: CheckContext): Promise<void> {
+async function undeclaredVerbsAreUnsupported({ backend, capabilities }: Context): Promise<void> {
   const { verbs, snapshot, restore } = capabilities;
   const denied = new Set(knownVerbs.filter((verb) => !verbs.includes(verb)));
   if (snapshot === "none") denied.add("snapshot");
@@ -185,7 +182,7 @@ async function undeclaredVerbsAreUnsupported({
   }
 }
 
-async function formatsAreAsDeclared({ backend, capabilities }: CheckContext): Promise<void> {
+async function formatsAreAsDeclared({ backend, capabilities }: Context): Promise<void> {
   const fixtures = fixturesOf(backend);
   for (const format of fixtures.formats) {
     const { ref, body } = fixtures.manifest({ name: `as-${format}`, format });
@@ -213,7 +210,7 @@ async function formatsAreAsDeclared({ backend, capabilities }: CheckContext): Pr
   }
 }
 
-async function bodySizeIsLimited({ backend, capabilities, note }: CheckContext): Promise<void> {
+async function bodySizeIsLimited({ backend, capabilities, note }: Context): Promise<void> {
   const largest = largestManifest(backend);
   const { ref, format } = largest;
   const limit = sizeLimitOf(backend, ref);
@@ -222,7 +219,7 @@ async function bodySizeIsLimited({ backend, capabilities, note }: CheckContext):
   const read = await assertResolves(backend.get(ref, format), `get of ${what}`);
   assertKept(capabilities, largest, read, `get of ${what}`);
   if (limit > largestTriedBody)
-    return note?.(`tested a body of ${largestTriedBody} bytes only, not the limit of ${limit}`);
+    return note(`tested a body of ${largestTriedBody} bytes only, not the limit of ${limit}`);
   const { body } = tooLargeManifest(backend);
   const refused = { outcome: "none", retryable: false } as const;
   await assertRejects(backend.apply(format, body), "too_large", `${what} plus one byte`, refused);
@@ -247,7 +244,7 @@ async function bodySizeIsLimited({ backend, capabilities, note }: CheckContext):
   assertEqual(backend.resourceCount(), 1, "resourceCount after the rejected applies");
 }
 
-async function kindsAreAsDeclared({ backend, capabilities }: CheckContext): Promise<void> {
+async function kindsAreAsDeclared({ backend, capabilities }: Context): Promise<void> {
   const fixtures = fixturesOf(backend);
   const { kinds } = capabilities;
   if (kinds === "any" || acceptsOtherKinds(kinds)) {
@@ -293,7 +290,7 @@ async function kindsAreAsDeclared({ backend, capabilities }: CheckContext): Prom
 async function undeclaredPreconditionsAreUnsupported({
   backend,
   capabilities,
-}: CheckContext): Promise<void> {
+}: Context): Promise<void> {
   const fixtures = fixturesOf(backend);
   const listed = capabilities.kinds === "any" ? [] : namedKinds(capabilities.kinds);
   const restricted = listed.filter(

@@ -1,7 +1,6 @@
 /** CORE-100 to CORE-107: what an acknowledged write survives. */
 
 import { applySamples, assertSamples } from "../../checks/fixtures/apply-manifests.ts";
-import type { CheckContext } from "../../stores/check-context.ts";
 import {
   applyAll,
   applyOrDelete,
@@ -24,6 +23,7 @@ import {
   scenarioNeeding,
   verifyAll,
 } from "../../checks/scenarios/index.ts";
+import type { Context } from "../../stores/context.ts";
 import { allOf } from "../applicability.ts";
 import { coreMust } from "../chapters.ts";
 import { acceptsAnything, declares, isDurable } from "../conditions.ts";
@@ -48,6 +48,7 @@ export const durabilityRequirements: readonly Requirement[] = [
     fix: "Check what `close` flushes, what `load` filters out, and that both use the same location. If only the largest body fails, set the Driver's `maxEnvelopeBytes`: an envelope is larger than its body.",
     appliesTo: isDurable,
     handles: 3,
+    cost: "basic",
     check: stateSurvivesReopen,
   }),
   coreMust({
@@ -57,6 +58,8 @@ export const durabilityRequirements: readonly Requirement[] = [
     why: "A reference can work in memory and still be lost because of the name that it gets in storage.",
     fix: "Name stored objects by a hash of `referenceKey`, and read the reference from the envelope.",
     appliesTo: allOf(isDurable, acceptsAnything("native")),
+    cost: "slow",
+    reliesOn: ["CORE-100", "CORE-118"],
     check: scenarioNeeding(
       "reopen",
       applySimilarReferences({ field: "name", count: 100 }),
@@ -76,6 +79,7 @@ export const durabilityRequirements: readonly Requirement[] = [
     fix: "Resolve after the system has the write, not when it is queued. Do not write behind or commit on a timer.",
     appliesTo: isDurable,
     handles: 6,
+    cost: "basic",
     check: scenarioNeeding(
       "crash",
       ...repeat(2, crashAtAcknowledgements({ writes: 4 })),
@@ -91,6 +95,7 @@ export const durabilityRequirements: readonly Requirement[] = [
     why: "A half-written entry destroys both the old and the new version.",
     fix: "Write to a temporary file and rename it, or use a transaction. Never truncate in place.",
     appliesTo: isDurable,
+    reliesOn: ["DUR-008", "DUR-011"],
     check: scenarioNeeding(
       "crash",
       applyAll(),
@@ -104,6 +109,7 @@ export const durabilityRequirements: readonly Requirement[] = [
     why: "A client that holds a revision across a restart could overwrite a newer change.",
     fix: "Persist the revision counter, or add a new random component to revisions each time the store opens.",
     appliesTo: isDurable,
+    reliesOn: ["CORE-100"],
     check: scenarioNeeding(
       "reopen",
       rewriteOne(),
@@ -123,6 +129,8 @@ export const durabilityRequirements: readonly Requirement[] = [
     why: "`a/b` + `c` and `a` + `b/c` produce the same joined key, so one resource overwrites the other.",
     fix: "Escape the separator inside fields, or store the fields in separate columns or directories. Hash keys that exceed a length limit, and store the reference in the value.",
     appliesTo: allOf(isDurable, acceptsAnything("native")),
+    cost: "slow",
+    reliesOn: ["CORE-100"],
     check: scenarioNeeding(
       "reopen",
       applyOrDelete({
@@ -157,6 +165,7 @@ export const durabilityRequirements: readonly Requirement[] = [
     fix: "Make `put` and `remove` change the same storage that `load` and `read` return, and resolve only after the change. A store that needs no storage can use `createInMemoryBackend`.",
     // For durable stores, reopening tests the same thing.
     appliesTo: declares("durability", "none"),
+    cost: "basic",
     check: scenario(
       applyAll(),
       auditDriver(),
@@ -169,7 +178,7 @@ export const durabilityRequirements: readonly Requirement[] = [
   }),
 ];
 
-async function stateSurvivesReopen(context: CheckContext): Promise<void> {
+async function stateSurvivesReopen(context: Context): Promise<void> {
   // The system may have its own size limit, which shows only once the backend's cache is gone.
   const samples = await applySamples(context, true);
   await assertSamples(await context.reopen(), samples, " after reopening the store");

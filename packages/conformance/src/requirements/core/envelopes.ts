@@ -8,10 +8,9 @@ import {
   assertRejects,
   assertResolves,
 } from "../../checks/assertions.ts";
-import { assertKept } from "../../checks/kept-fields.ts";
 import { Fixtures, fixturesOf, type Manifest } from "../../checks/fixtures/fixtures.ts";
 import { formatsOf, textFormatsOf } from "../../checks/fixtures/kind-capabilities.ts";
-import type { CheckContext } from "../../stores/check-context.ts";
+import { assertKept } from "../../checks/kept-fields.ts";
 import {
   applyAll,
   applyManySizes,
@@ -20,6 +19,7 @@ import {
   verifyAll,
   writeEveryFormat,
 } from "../../checks/scenarios/index.ts";
+import type { Context } from "../../stores/context.ts";
 import { allOf, anyOf, condition } from "../applicability.ts";
 import { coreMust } from "../chapters.ts";
 import { acceptsAnything, declares, hasOwnManifests } from "../conditions.ts";
@@ -69,6 +69,7 @@ export const envelopeRequirements: readonly Requirement[] = [
         hasOwnManifests("native", text),
       ]),
     ),
+    reliesOn: ["CORE-042"],
     check: unlabelledPayloadIsRecognised,
   }),
   coreMust({
@@ -78,6 +79,7 @@ export const envelopeRequirements: readonly Requirement[] = [
     why: "Otherwise arbitrary data, or another resource's manifest, is returned as this resource's manifest.",
     fix: "Compare the detected manifest's reference with the envelope's before rendering it.",
     appliesTo: anyOf(acceptsAnything("native", "json"), acceptsAnything("native", "yaml")),
+    reliesOn: ["CORE-042"],
     check: otherPayloadsAreOpaque,
   }),
   coreMust({
@@ -131,10 +133,7 @@ function alsoNative(capabilities: Capabilities, fixtures: Fixtures): readonly Ma
     .filter(({ ref: { kind } }) => formatsOf(capabilities, kind).includes("native"));
 }
 
-async function unlabelledPayloadIsRecognised({
-  backend,
-  capabilities,
-}: CheckContext): Promise<void> {
+async function unlabelledPayloadIsRecognised({ backend, capabilities }: Context): Promise<void> {
   const fixtures = fixturesOf(backend);
   const kind =
     fixtures.kindIn("native", "json") ?? fixtures.kindIn("native", "yaml") ?? fixtures.kind;
@@ -155,7 +154,7 @@ async function unlabelledPayloadIsRecognised({
   }
 }
 
-async function otherPayloadsAreOpaque({ backend, capabilities }: CheckContext): Promise<void> {
+async function otherPayloadsAreOpaque({ backend, capabilities }: Context): Promise<void> {
   const ref = trickyReference;
   const another = fixturesOf(backend).manifest({ name: "another" });
   const payloads = {
@@ -174,7 +173,7 @@ async function otherPayloadsAreOpaque({ backend, capabilities }: CheckContext): 
   }
 }
 
-async function malformedEnvelopesAreRejected({ backend }: CheckContext): Promise<void> {
+async function malformedEnvelopesAreRejected({ backend }: Context): Promise<void> {
   const good = encodeEnvelope({ ref: { kind: "A", name: "b" }, payload: Uint8Array.of(1) });
   const refItem = good.slice(1, good.length - 10);
   const payloadItem = good.slice(good.length - 10);
@@ -195,7 +194,7 @@ async function malformedEnvelopesAreRejected({ backend }: CheckContext): Promise
   assertEqual(backend.resourceCount(), 0, "resourceCount after the rejected applies");
 }
 
-async function emptyPayloadIsAResource({ backend }: CheckContext): Promise<void> {
+async function emptyPayloadIsAResource({ backend }: Context): Promise<void> {
   const ref = { kind: "Blob", name: "empty", namespace: "default" };
   const body = encodeEnvelope({ ref, payload: new Uint8Array(0) });
   assertEqual(
@@ -212,7 +211,7 @@ async function emptyPayloadIsAResource({ backend }: CheckContext): Promise<void>
   );
 }
 
-async function nativeBytesArePreserved({ backend }: CheckContext): Promise<void> {
+async function nativeBytesArePreserved({ backend }: Context): Promise<void> {
   const { ref, body } = unusualEnvelope(backend);
   assertReference(
     (await backend.apply("native", body)).ref,

@@ -19,8 +19,8 @@ import {
 import { concat } from "../../checks/fixtures/cbor-encodings.ts";
 import { fixturesOf, type Manifest } from "../../checks/fixtures/fixtures.ts";
 import { snapshotEntry } from "../../checks/fixtures/snapshot-entry.ts";
-import type { CheckContext } from "../../stores/check-context.ts";
 import { makeInvalidCalls, scenario } from "../../checks/scenarios/index.ts";
+import type { Context } from "../../stores/context.ts";
 import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 
@@ -88,7 +88,7 @@ function wrongCalls(
   };
 }
 
-async function wrongTypesReject({ backend, capabilities }: CheckContext): Promise<void> {
+async function wrongTypesReject({ backend, capabilities }: Context): Promise<void> {
   const fixtures = fixturesOf(backend);
   const there = fixtures.manifest({ name: "there", value: 1 });
   const { revision } = await backend.apply(there.format, there.body);
@@ -114,7 +114,7 @@ async function wrongTypesReject({ backend, capabilities }: CheckContext): Promis
   assertEqual(found, [["there", revision]], "names and revisions listed after the invalid calls");
 }
 
-async function errorsAreComplete({ backend }: CheckContext): Promise<void> {
+async function errorsAreComplete({ backend }: Context): Promise<void> {
   const { ref, format, body } = fixturesOf(backend).manifest({ name: "missing" });
   const calls: Readonly<
     Record<string, readonly [verb: string, call: () => Promise<unknown>, rule?: string]>
@@ -158,7 +158,7 @@ function messagesOf(error: unknown): readonly string[] {
   return messages;
 }
 
-async function messagesKeepSecrets(context: CheckContext): Promise<void> {
+async function messagesKeepSecrets(context: Context): Promise<void> {
   const { backend } = context;
   const secret = "c3VwZXJzZWNyZXQ";
   const bodies: Readonly<Record<string, string>> = {
@@ -217,7 +217,7 @@ async function messagesKeepSecrets(context: CheckContext): Promise<void> {
       );
       await attempt(`get of a body that cannot be translated to ${other}`, backend.get(ref, other));
     }
-  if (context.subject?.fail !== undefined) await context.fail();
+  if (context.subject.fail !== undefined) await context.fail();
   const last = fixturesOf(backend).manifest({ name: "last", value: secret });
   await attempt("an apply on a failed system", backend.apply(format, last.body));
   assert(

@@ -1,11 +1,11 @@
 /** CORE-114 to CORE-116: failed stores. */
 
 import { assert, assertEqual, assertResolves, rejection } from "../../checks/assertions.ts";
-import { assertKept } from "../../checks/kept-fields.ts";
-import { assertVerbsReject, isRead, verbCalls } from "../../checks/verb-calls.ts";
 import { applyNamed } from "../../checks/fixtures/apply-manifests.ts";
 import type { Manifest } from "../../checks/fixtures/fixtures.ts";
-import type { CheckContext } from "../../stores/check-context.ts";
+import { assertKept } from "../../checks/kept-fields.ts";
+import { assertVerbsReject, isRead, verbCalls } from "../../checks/verb-calls.ts";
+import type { Context } from "../../stores/context.ts";
 import { withResultTimeout } from "../../stores/timing/result-timeout.ts";
 import { coreMust } from "../chapters.ts";
 import { hasHook } from "../conditions.ts";
@@ -39,11 +39,12 @@ export const failureRequirements: readonly Requirement[] = [
     why: "If a failed store cannot be closed, recovery requires killing the process.",
     fix: "Make `close` release everything without writing, and make `open` recover acknowledged writes.",
     appliesTo: hasHook("fail"),
+    reliesOn: ["CORE-100"],
     check: failedStoresReopen,
   }),
 ];
 
-async function failureIsReported(context: CheckContext): Promise<void> {
+async function failureIsReported(context: Context): Promise<void> {
   const { backend } = context;
   await failWithResource(context);
   const { state, lastError, counts } = backend.diagnostics();
@@ -53,7 +54,7 @@ async function failureIsReported(context: CheckContext): Promise<void> {
   assertEqual(backend.subscriberCount(), counts.subscribers, "subscriberCount of a failed store");
 }
 
-async function failedStoresReopen(context: CheckContext): Promise<void> {
+async function failedStoresReopen(context: Context): Promise<void> {
   const { backend, capabilities } = context;
   const kept = await failWithResource(context);
   await withResultTimeout(backend.close(), "close of a failed store did not resolve");
@@ -75,14 +76,14 @@ async function failedStoresReopen(context: CheckContext): Promise<void> {
 }
 
 /** Applies and reads one resource, then makes the store fail. */
-async function failWithResource(context: CheckContext): Promise<Manifest> {
+async function failWithResource(context: Context): Promise<Manifest> {
   const kept = await applyNamed(context.backend, "kept");
   for (const { call } of verbCalls(kept).filter(isRead)) await rejection(call(context.backend));
   await failStore(context);
   return kept;
 }
 
-async function failedVerbsReject(context: CheckContext): Promise<void> {
+async function failedVerbsReject(context: Context): Promise<void> {
   const kept = await failWithResource(context);
   await assertVerbsReject(context.backend, kept, "unavailable", "on a failed store");
 }

@@ -2,13 +2,12 @@
 
 import { k8sJson, k8sYaml } from "@engenho/sdk";
 import { assertBytes, assertEqual, assertRejects } from "../../checks/assertions.ts";
-import { assertKept } from "../../checks/kept-fields.ts";
 import { applyNamed, applySamples, assertSamples } from "../../checks/fixtures/apply-manifests.ts";
 import { fixturesOf } from "../../checks/fixtures/fixtures.ts";
 import { keepsBytes } from "../../checks/fixtures/kind-capabilities.ts";
-import type { CheckContext } from "../../stores/check-context.ts";
+import { assertKept } from "../../checks/kept-fields.ts";
 import { scenario, writeEveryFormat } from "../../checks/scenarios/index.ts";
-import { notApplicable } from "../../checks/scenarios/not-applicable.ts";
+import type { Context } from "../../stores/context.ts";
 import { anyOf } from "../applicability.ts";
 import { coreMust } from "../chapters.ts";
 import { acceptsAnything, hasOwnManifests } from "../conditions.ts";
@@ -63,14 +62,14 @@ export const getRequirements: readonly Requirement[] = [
   }),
 ];
 
-async function samplesAreReadBack(context: CheckContext): Promise<void> {
+async function samplesAreReadBack(context: Context): Promise<void> {
   const samples = await applySamples(context);
   if (samples.length === 0)
-    notApplicable(context, "the subject has no sample in a format of the backend");
+    context.notApplicable("the subject has no sample in a format of the backend");
   await assertSamples(context.backend, samples);
 }
 
-async function translationIsLossless({ backend, capabilities }: CheckContext): Promise<void> {
+async function translationIsLossless({ backend, capabilities }: Context): Promise<void> {
   const fixtures = fixturesOf(backend);
   const pairs = [
     [k8sYaml, trickyYaml, k8sJson],
@@ -101,7 +100,7 @@ async function translationIsLossless({ backend, capabilities }: CheckContext): P
   }
 }
 
-async function untranslatableIsUnsupported(context: CheckContext): Promise<void> {
+async function untranslatableIsUnsupported(context: Context): Promise<void> {
   const { backend, capabilities } = context;
   for (const [name, value] of Object.entries({ infinity: ".inf", nan: ".nan" })) {
     const body = `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: ${name}, namespace: default}\ndata: ${value}\n`;
@@ -116,7 +115,7 @@ async function untranslatableIsUnsupported(context: CheckContext): Promise<void>
   await scenario(writeEveryFormat({ readBy: "reads" }))(context);
 }
 
-async function missingIsNotFound({ backend }: CheckContext): Promise<void> {
+async function missingIsNotFound({ backend }: Context): Promise<void> {
   const fixtures = fixturesOf(backend);
   const { format } = await applyNamed(backend, "there");
   for (const missing of [fixtures.ref("missing"), fixtures.ref("there", "elsewhere")])

@@ -12,11 +12,11 @@ import {
 } from "../../checks/assertions.ts";
 import { Fixtures } from "../../checks/fixtures/fixtures.ts";
 import {
+  acceptsClusterScope,
   keepsBytes,
   maxBodyBytesOf,
-  acceptsClusterScope,
 } from "../../checks/fixtures/kind-capabilities.ts";
-import type { CheckContext } from "../../stores/check-context.ts";
+import type { Context } from "../../stores/context.ts";
 import { allOf, type Condition, condition } from "../applicability.ts";
 import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
@@ -103,7 +103,7 @@ const jobs: readonly (readonly [body: string, name: string, namespace: string | 
   ['job "empty" {\n  namespace = ""\n}\n', "empty", null],
 ];
 
-async function jobsAreFound({ backend, capabilities }: CheckContext): Promise<void> {
+async function jobsAreFound({ backend, capabilities }: Context): Promise<void> {
   for (const [body, name, namespace] of jobs) {
     if (namespace === null && !acceptsClusterScope(capabilities, "Job")) continue;
     if (body.length > maxBodyBytesOf(capabilities, "Job")) continue;
@@ -114,7 +114,7 @@ async function jobsAreFound({ backend, capabilities }: CheckContext): Promise<vo
   }
 }
 
-async function expressionsAreRejected({ backend }: CheckContext): Promise<void> {
+async function expressionsAreRejected({ backend }: Context): Promise<void> {
   const expressions = [
     "var.place",
     '"${var.place}"',
@@ -140,7 +140,7 @@ async function expressionsAreRejected({ backend }: CheckContext): Promise<void> 
   assertEqual(items, [], "jobs listed after the rejected applies");
 }
 
-async function jobsComeBackExactly({ backend }: CheckContext): Promise<void> {
+async function jobsComeBackExactly({ backend }: Context): Promise<void> {
   const job =
     '# ü\njob   "exact"{ /* a */\n\tnamespace="default"  \n\n  b = <<-EOF\n  c\t\nEOF\n}\n//';
   for (const text of [job, job.replaceAll("\n", "\r\n"), `\ufeff${job}\n\n`]) {

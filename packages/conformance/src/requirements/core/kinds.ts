@@ -8,19 +8,19 @@ import {
   type KindDomain,
 } from "@engenho/sdk";
 import { assertEqual, assertReference, assertRejects, rejection } from "../../checks/assertions.ts";
-import { verbCalls } from "../../checks/verb-calls.ts";
 import { Fixtures, fixturesOf, type Manifest } from "../../checks/fixtures/fixtures.ts";
 import {
+  acceptsName,
   domainOf,
   formatsOf,
   keepsBytes,
   maxBodyBytesOf,
   namedKinds,
-  acceptsName,
 } from "../../checks/fixtures/kind-capabilities.ts";
 import { restores } from "../../checks/fixtures/snapshot-capabilities.ts";
 import { snapshotEntry } from "../../checks/fixtures/snapshot-entry.ts";
-import type { CheckContext } from "../../stores/check-context.ts";
+import { verbCalls } from "../../checks/verb-calls.ts";
+import type { Context } from "../../stores/context.ts";
 import { nextTurn } from "../../stores/timing/next-turn.ts";
 import { condition } from "../applicability.ts";
 import { coreMust } from "../chapters.ts";
@@ -96,7 +96,7 @@ function disallowedName(domain: KindDomain): string | undefined {
   return tried.find((name) => !acceptsName(domain, name));
 }
 
-async function scopesAreAsDeclared(context: CheckContext): Promise<void> {
+async function scopesAreAsDeclared(context: Context): Promise<void> {
   const fixtures = fixturesOf(context.backend);
   for (const { kind, declared } of restricted(context.capabilities, fixtures, misplaced)) {
     const manifest = fixtures.manifest({ kind, name: "misplaced", namespace: declared });
@@ -104,7 +104,7 @@ async function scopesAreAsDeclared(context: CheckContext): Promise<void> {
   }
 }
 
-async function namesAreAsDeclared(context: CheckContext): Promise<void> {
+async function namesAreAsDeclared(context: Context): Promise<void> {
   const { capabilities } = context;
   const fixtures = fixturesOf(context.backend);
   for (const { kind, declared } of restricted(capabilities, fixtures, disallowedName)) {
@@ -116,7 +116,7 @@ async function namesAreAsDeclared(context: CheckContext): Promise<void> {
 
 /** Fails unless `apply`, `get`, `delete` and `restore` reject this reference because of `field`. */
 async function assertRejected(
-  { backend }: CheckContext,
+  { backend }: Context,
   { ref, format, body }: Manifest,
   field: string,
 ): Promise<void> {
@@ -131,10 +131,7 @@ async function assertRejected(
   assertEqual(backend.resourceCount(), 0, `resourceCount after a rejected apply of ${what}`);
 }
 
-async function defaultNamespacesAreAsDeclared({
-  backend,
-  capabilities,
-}: CheckContext): Promise<void> {
+async function defaultNamespacesAreAsDeclared({ backend, capabilities }: Context): Promise<void> {
   const fixtures = fixturesOf(backend);
   for (const { kind, declared: namespace } of restricted(
     capabilities,

@@ -8,7 +8,7 @@ import { applyNamed } from "../../checks/fixtures/apply-manifests.ts";
 import { fixturesOf } from "../../checks/fixtures/fixtures.ts";
 import { restores } from "../../checks/fixtures/snapshot-capabilities.ts";
 import { snapshotEntry } from "../../checks/fixtures/snapshot-entry.ts";
-import type { CheckContext, Instance } from "../../stores/check-context.ts";
+import { limitScenario } from "../../checks/scenarios/checks.ts";
 import {
   applySizeLadder,
   deleteNeighbours,
@@ -17,10 +17,11 @@ import {
   verifyStored,
   writeNextToHelperNames,
 } from "../../checks/scenarios/index.ts";
+import type { Instance } from "../../stores/check-context.ts";
+import type { Context } from "../../stores/context.ts";
 import { coreMust } from "../chapters.ts";
 import { outlivesHandle } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
-import { limitScenario } from "../../checks/scenarios/checks.ts";
 
 export const layoutRequirements: readonly Requirement[] = [
   coreMust({
@@ -31,6 +32,7 @@ export const layoutRequirements: readonly Requirement[] = [
     fix: "End the store's key prefix with a separator that no name contains, wherever you list or delete by prefix.",
     appliesTo: outlivesHandle,
     handles: 5,
+    reliesOn: ["CORE-100", "CORE-113", "SNAP-014", "CORE-018"],
     check: relatedStoresAreApart,
   }),
   coreMust({
@@ -39,6 +41,7 @@ export const layoutRequirements: readonly Requirement[] = [
       "Bodies of every size up to `maxBodyBytes` are stored intact, also when they replace larger ones.",
     why: "A wrong threshold loses only the bodies in a narrow band of sizes, long after the backend seemed to work.",
     fix: "Compare limits with the size after encoding (base64 adds a third), in rows, requests and notifications. Remove the old chunks when a body shrinks.",
+    cost: "slow",
     check: limitScenario(applySizeLadder({ maxKiB: 8_192 })),
   }),
   coreMust({
@@ -48,6 +51,8 @@ export const layoutRequirements: readonly Requirement[] = [
     why: "Namespaces such as `shop` and `shop-test` are common, and a page boundary between them can hide whole namespaces.",
     fix: "Continue after a page in exactly the order that the system sorts by. `a` comes before `a-b` as a field, but `a/x` comes after `a-b/x` as a key. A short or empty page need not be the last.",
     appliesTo: outlivesHandle,
+    cost: "slow",
+    reliesOn: ["CORE-100", "CORE-018"],
     check: limitScenario(
       fillWithExtendingNames({ count: 1_020 }),
       verifyStored(),
@@ -65,8 +70,8 @@ export const layoutRequirements: readonly Requirement[] = [
   }),
 ];
 
-async function relatedStoresAreApart(context: CheckContext): Promise<void> {
-  const stores = (await context.openRelated?.()) ?? context.skip("the runner cannot name stores");
+async function relatedStoresAreApart(context: Context): Promise<void> {
+  const stores = await context.openRelated();
   const fixtures = fixturesOf(context.backend);
   const expected = stores.map((_, i) => [`own-${i}`]);
   const verify = async (when: string): Promise<void> => {

@@ -8,14 +8,10 @@ import {
   assertResolves,
   rejection,
 } from "../../checks/assertions.ts";
-import { assertVerbsReject, isRead, verbCalls } from "../../checks/verb-calls.ts";
 import { applyNamed } from "../../checks/fixtures/apply-manifests.ts";
 import { fixturesOf, type Manifest } from "../../checks/fixtures/fixtures.ts";
 import { restores } from "../../checks/fixtures/snapshot-capabilities.ts";
 import { snapshotEntry } from "../../checks/fixtures/snapshot-entry.ts";
-import type { CheckContext, Instance } from "../../stores/check-context.ts";
-import { isQuickMode } from "../../stores/check-settings.ts";
-import { withResultTimeout } from "../../stores/timing/result-timeout.ts";
 import {
   optional,
   rewriteOne,
@@ -23,6 +19,11 @@ import {
   verifyAll,
   watchAll,
 } from "../../checks/scenarios/index.ts";
+import { assertVerbsReject, isRead, verbCalls } from "../../checks/verb-calls.ts";
+import type { Instance } from "../../stores/check-context.ts";
+import { isQuick } from "../../stores/check-settings.ts";
+import type { Context } from "../../stores/context.ts";
+import { withResultTimeout } from "../../stores/timing/result-timeout.ts";
 import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 
@@ -33,6 +34,7 @@ export const lifecycleRequirements: readonly Requirement[] = [
       "Two stores opened in different locations are isolated: a resource written to one is not visible in the other.",
     why: "Stores that share state expose one tenant's resources to another. They also invalidate every other result of this suite.",
     fix: "Look for state that outlives `open`, such as a module-level Map or a shared table or key prefix. Check that `open` uses its `directory`.",
+    cost: "basic",
     check: twoStoresShareNothing,
   }),
   coreMust({
@@ -81,6 +83,7 @@ export const lifecycleRequirements: readonly Requirement[] = [
     why: "A caller hangs if its promise never settles. If an acknowledged write is dropped, the caller wrongly believes that it is stored.",
     fix: "Register each write when it is called, and make `close` wait for all registered writes, including queued ones.",
     handles: 3,
+    reliesOn: ["CORE-052", "CORE-100"],
     check: closeWaitsForWrites,
   }),
   coreMust({
@@ -105,7 +108,7 @@ export const lifecycleRequirements: readonly Requirement[] = [
   }),
 ];
 
-async function twoStoresShareNothing(context: CheckContext): Promise<void> {
+async function twoStoresShareNothing(context: Context): Promise<void> {
   const { backend } = context;
   const other = (await context.openAnother()).backend;
   const { ref, format } = await applyNamed(backend, "mine");
@@ -142,7 +145,7 @@ async function closedVerbsReject(
   await assertVerbsReject(backend, manifest, "closed", "after close");
 }
 
-async function diagnosticsAreTrue(context: CheckContext): Promise<void> {
+async function diagnosticsAreTrue(context: Context): Promise<void> {
   const { contract, backend, lastError } = context.backend.diagnostics();
   assertEqual([contract, backend], [1, context.backend.name], "contract and name in diagnostics");
   assert(
@@ -152,8 +155,8 @@ async function diagnosticsAreTrue(context: CheckContext): Promise<void> {
   await scenario(rewriteOne(), optional(watchAll()))(context);
 }
 
-async function closeWaitsForWrites(context: CheckContext): Promise<void> {
-  const length = isQuickMode(context.lives) ? 20 : 140;
+async function closeWaitsForWrites(context: Context): Promise<void> {
+  const length = isQuick(context.size) ? 20 : 140;
   const names = Array.from({ length }, (_, i) => `accepted-${i}`);
   for (const store of [context, await context.openAnother()]) {
     const writes = names.map((name) => applyNamed(store.backend, name));

@@ -20,17 +20,15 @@ import {
   writeRandomly,
 } from "../../checks/scenarios/index.ts";
 import { anyOf } from "../applicability.ts";
-import { coreMust } from "../chapters.ts";
+import { coreMust, coreShould } from "../chapters.ts";
 import { acceptsAnything, declares, hasOwnManifests } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
 
 export const listRequirements: readonly Requirement[] = [
   // CORE-077 and CORE-078 are SHOULDs, because older wrappers inherit these capabilities without
   // implementing them.
-  {
+  coreShould({
     id: "CORE-077",
-    level: "SHOULD",
-    profile: "core",
     title:
       "If a backend has `kinds()`, it returns the kinds that have resources, in snapshot order.",
     why: "Tools that copy or serve a store find its resources by kind.",
@@ -41,18 +39,17 @@ export const listRequirements: readonly Requirement[] = [
       deleteMany({ count: 20 }),
       verifyKinds(),
     ),
-  },
-  {
+  }),
+  coreShould({
     id: "CORE-078",
-    level: "SHOULD",
-    profile: "core",
     title:
       "With `selection`, `list` returns at most `limit` items that match `labelSelector` and sort after `after`, and `more` says whether further items follow.",
     why: "A caller that trusts this capability does not filter again, and may delete everything that it receives.",
     fix: "Filter before you apply the limit. A wrapper must forward the options and `more`, or declare `selection: false`.",
     appliesTo: declares("selection", true),
+    reliesOn: ["CORE-070", "CORE-072"],
     check: scenario(applyAll(), listInPages({ limit: 2 }), listInPages({ limit: 3 })),
-  },
+  }),
   coreMust({
     id: "CORE-079",
     title:

@@ -2,15 +2,14 @@
 
 import { type ApplyResult, BackendError, type StoreBackend, type WriteOptions } from "@engenho/sdk";
 import { assertEqual, fail, rejection } from "../../checks/assertions.ts";
-import { isLocked, reopenAfterFault } from "../../checks/outages.ts";
 import { fixturesOf } from "../../checks/fixtures/fixtures.ts";
+import { isLocked, reopenAfterFault } from "../../checks/outages.ts";
+import { throughRelay } from "../../checks/scenarios/index.ts";
+import { wait } from "../../checks/scenarios/pause.ts";
+import type { Context, Store } from "../../stores/context.ts";
 import { aiming } from "../../stores/relay/relay.ts";
-import type { CheckContext, Instance } from "../../stores/check-context.ts";
 import { settleWithin } from "../../stores/timing/deadline.ts";
 import { withRecoveryTimeout } from "../../stores/timing/result-timeout.ts";
-import { throughRelay } from "../../checks/scenarios/index.ts";
-import { notApplicable } from "../../checks/scenarios/not-applicable.ts";
-import { wait } from "../../checks/scenarios/pause.ts";
 import { allOf } from "../applicability.ts";
 import { coreMust } from "../chapters.ts";
 import { canDisconnect, declares, outlivesHandle } from "../conditions.ts";
@@ -25,6 +24,7 @@ export const lostLockRequirements: readonly Requirement[] = [
     fix: "Write on the connection that holds the lock, or check a fencing token in each write. When the lock is lost, throw `StoreFailedError` or abort `failureSignal`.",
     appliesTo: allOf(declares("sharing", "exclusive"), canDisconnect, outlivesHandle),
     handles: 4,
+    cost: "sleeping",
     check: throughRelay(async (context) => {
       await oldHolderDoesNotWrite(context);
       await oldHolderDoesNotOverwrite(context);
@@ -36,7 +36,7 @@ export const lostLockRequirements: readonly Requirement[] = [
 /** The pauses between attempts, in milliseconds. Together they outlast a usual reconnect delay. */
 const attemptPauses = [0, 20, 80, 200, 400, 800, 1_000];
 
-async function oldHolderDoesNotWrite(context: CheckContext): Promise<void> {
+async function oldHolderDoesNotWrite(context: Context): Promise<void> {
   const store = await context.openAnother();
   const first = store.backend;
   await write(first, "first");
@@ -56,7 +56,7 @@ async function oldHolderDoesNotWrite(context: CheckContext): Promise<void> {
 }
 
 /** The first handle may take the lock again once it is free, but its cache is then out of date. */
-async function oldHolderDoesNotOverwrite(context: CheckContext): Promise<void> {
+async function oldHolderDoesNotOverwrite(context: Context): Promise<void> {
   const store = await context.openAnother();
   const first = store.backend;
   if (!fixturesOf(first).preconditions.includes("replace")) return;
@@ -73,13 +73,13 @@ async function oldHolderDoesNotOverwrite(context: CheckContext): Promise<void> {
 const mostConnections = 3;
 
 /** Only the server sees one connection end. The handle's other connections still work. */
-async function unawareHolderDoesNotWrite(context: CheckContext): Promise<void> {
+async function unawareHolderDoesNotWrite(context: Context): Promise<void> {
   for (let index = 0; index < mostConnections; index++) {
     const store = await context.openAnother();
     const relay = aiming(store.relay);
     await write(store.backend, "first");
     if (relay === undefined || index >= relay.connections) return;
-    store.recordFault?.(`only the server sees connection ${index + 1} close`);
+    store.recordFault(`only the server sees connection ${index + 1} close`);
     relay.silenceOne(index);
     await wait(200);
     const opening = store.openAgain();
@@ -108,8 +108,8 @@ function write(
 }
 
 /** Disconnects the first handle, and opens and writes through a second one. */
-async function takeOver(context: CheckContext, store: Instance): Promise<StoreBackend> {
-  const reconnect = await store.disconnect?.();
+async function takeOver(context: Context, store: Store): Promise<StoreBackend> {
+  const reconnect = await store.disconnect();
   try {
     for (const pauseMs of attemptPauses) {
       await wait(pauseMs);
@@ -121,7 +121,7 @@ async function takeOver(context: CheckContext, store: Instance): Promise<StoreBa
   } finally {
     await reconnect?.();
   }
-  return notApplicable(context, "the lock outlived the broken connection");
+  return context.notApplicable("the lock outlived the broken connection");
 }
 
 /** Whether the write succeeds once the handle has had time to reconnect. */
@@ -140,7 +140,7 @@ async function writesEventually(
   return false;
 }
 
-async function assertSecondWriteRemains(store: Instance): Promise<void> {
+async function assertSecondWriteRemains(store: Store): Promise<void> {
   const backend = await reopenAfterFault(store);
   const fixtures = fixturesOf(backend);
   assertEqual(

@@ -3,13 +3,11 @@
 import { BackendError } from "@engenho/sdk";
 import type { ObjectStore } from "@engenho/sdk/object-store";
 import { assert, assertBytes, assertEqual, fail, show } from "../../checks/assertions.ts";
-import { retryUntilRecovered } from "../../checks/outages.ts";
-import type { CheckContext } from "../../stores/check-context.ts";
-import { isQuickMode } from "../../stores/check-settings.ts";
-import { noteProgress } from "../../stores/leaks/requirement-scope.ts";
 import { mapConcurrently } from "../../checks/map-concurrently.ts";
-import { notApplicable } from "../../checks/scenarios/not-applicable.ts";
+import { retryUntilRecovered } from "../../checks/outages.ts";
 import { Random } from "../../checks/scenarios/random.ts";
+import type { Context } from "../../stores/context.ts";
+import { noteProgress } from "../../stores/leaks/requirement-scope.ts";
 import { coreMust } from "../chapters.ts";
 import { declares } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
@@ -22,6 +20,7 @@ export const objectStoreRequirements: readonly Requirement[] = [
     why: "A store has more than one page of keys only now and then, and a key that is not listed is a lost write.",
     fix: "Add the store's prefix to `after`, and remove it from the keys. Continue past an empty page if the system says that more follow. Split a `remove` into batches that the system accepts.",
     appliesTo: declares("sharing", "shared"),
+    cost: "basic",
     check: objectsBehaveLikeMap,
   }),
 ];
@@ -37,15 +36,15 @@ const manyKeys = 2_100;
 const keysPerRemove = 1_000;
 const concurrency = 8;
 
-async function objectsBehaveLikeMap(context: CheckContext): Promise<void> {
+async function objectsBehaveLikeMap(context: Context): Promise<void> {
   const inner = Reflect.get(context.backend, objectsKey) as ObjectStore | undefined;
   if (inner === undefined)
-    notApplicable(context, "the backend does not come from createObjectStoreBackend");
+    context.notApplicable("the backend does not come from createObjectStoreBackend");
   const objects = new Objects(inner);
   const random = new Random(context.seed);
   await bytesAreKept(objects, random, inner.maxObjectBytes ?? Infinity);
   await oneCreateWins(objects, random);
-  const isSmall = isQuickMode(context.lives) && context.lives?.keepsLimits !== true;
+  const isSmall = context.size === "minimal";
   await pagesAreComplete(objects, isSmall ? 40 : manyKeys);
 }
 

@@ -3,12 +3,11 @@
 import type { StoreBackend } from "@engenho/sdk";
 import { assertRejects, rejection } from "../../checks/assertions.ts";
 import { applyNamed } from "../../checks/fixtures/apply-manifests.ts";
-import type { CheckContext } from "../../stores/check-context.ts";
+import { throughRelay } from "../../checks/scenarios/index.ts";
+import { wait } from "../../checks/scenarios/pause.ts";
+import type { Context } from "../../stores/context.ts";
 import { feedOf } from "../../stores/history/fault-judge.ts";
 import { hitLimit, resultTimeoutMs } from "../../stores/timing/result-timeout.ts";
-import { throughRelay } from "../../checks/scenarios/index.ts";
-import { notApplicable } from "../../checks/scenarios/not-applicable.ts";
-import { wait } from "../../checks/scenarios/pause.ts";
 import { coreMust } from "../chapters.ts";
 import { declares, hasHook } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
@@ -33,14 +32,13 @@ export const openingRequirements: readonly Requirement[] = [
   }),
 ];
 
-async function missingStoresStayMissing(context: CheckContext): Promise<void> {
-  const open = (): Promise<StoreBackend> =>
-    context.openMissing?.() ?? context.skip("the runner cannot open a missing store");
+async function missingStoresStayMissing(context: Context): Promise<void> {
+  const open = (): Promise<StoreBackend> => context.openMissing();
   const first = open();
   if ((await rejection(first)) === undefined) {
     const reason = "with create: false, a store that does not exist opens as an empty one";
-    context.note?.(reason);
-    notApplicable(context, reason);
+    context.note(reason);
+    context.notApplicable(reason);
   }
   const what = "opening a missing store with create: false";
   await assertRejects(first, "not_found", what);
@@ -51,9 +49,9 @@ async function missingStoresStayMissing(context: CheckContext): Promise<void> {
   );
 }
 
-async function streamsEndOnAbort(context: CheckContext): Promise<void> {
+async function streamsEndOnAbort(context: Context): Promise<void> {
   if (context.backend.diagnostics()["feed"] === undefined)
-    notApplicable(context, "the backend does not report on a Driver's change stream");
+    context.notApplicable("the backend does not report on a Driver's change stream");
   const close = async (backend: StoreBackend, when: string): Promise<void> => {
     await backend.close();
     if (feedOf(backend).ignoredAbort !== true) return;
@@ -70,7 +68,7 @@ async function streamsEndOnAbort(context: CheckContext): Promise<void> {
   // A subject's `disconnect` may hold the stream by means that no driver could abort.
   if (idle.relay === undefined) return;
   const blocked = await context.openAnother();
-  blocked.recordFault?.("the server is unreachable");
+  blocked.recordFault("the server is unreachable");
   blocked.relay?.block();
   await wait(100);
   await close(blocked.backend, "while the server was unreachable");

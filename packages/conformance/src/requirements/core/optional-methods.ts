@@ -14,7 +14,6 @@ import { applyNamed } from "../../checks/fixtures/apply-manifests.ts";
 import { fixturesOf } from "../../checks/fixtures/fixtures.ts";
 import { domainOf } from "../../checks/fixtures/kind-capabilities.ts";
 import { tooLargeManifest } from "../../checks/fixtures/large-manifests.ts";
-import type { CheckContext } from "../../stores/check-context.ts";
 import {
   applyAll,
   askWhatRestoreKeeps,
@@ -24,7 +23,7 @@ import {
   verifyAll,
   verifyStored,
 } from "../../checks/scenarios/index.ts";
-import { notApplicable } from "../../checks/scenarios/not-applicable.ts";
+import type { Context } from "../../stores/context.ts";
 import { coreMust, coreShould } from "../chapters.ts";
 import { supportsRestore } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
@@ -94,12 +93,12 @@ type OptionalMethod = "validate" | "live" | "logs" | "apiResources";
 
 /** Returns a function that calls the method, and fails if it throws instead of rejecting. */
 function methodOf<Name extends OptionalMethod>(
-  context: CheckContext,
+  context: Context,
   name: Name,
 ): NonNullable<StoreBackend[Name]> {
   const { backend } = context;
   const method = backend[name];
-  if (method === undefined) notApplicable(context, `the backend has no ${name}()`);
+  if (method === undefined) context.notApplicable(`the backend has no ${name}()`);
   const call = (...args: unknown[]): unknown => {
     try {
       return Reflect.apply(method, backend, args);
@@ -110,7 +109,7 @@ function methodOf<Name extends OptionalMethod>(
   return call as NonNullable<StoreBackend[Name]>;
 }
 
-async function validateRejectsLikeApply(context: CheckContext): Promise<void> {
+async function validateRejectsLikeApply(context: Context): Promise<void> {
   const { backend } = context;
   const validate = methodOf(context, "validate");
   const fixtures = fixturesOf(backend);
@@ -132,7 +131,7 @@ async function validateRejectsLikeApply(context: CheckContext): Promise<void> {
 /** A mix has the method if one of its parts does, and the suite's kind may be in another part. */
 const missingCodes = ["not_found", "unsupported"] as const;
 
-async function liveFollowsStore(context: CheckContext): Promise<void> {
+async function liveFollowsStore(context: Context): Promise<void> {
   const { backend } = context;
   const live = methodOf(context, "live");
   const { ref } = await applyNamed(backend, "running");
@@ -150,7 +149,7 @@ async function liveFollowsStore(context: CheckContext): Promise<void> {
   await assertRejects(live(ref), "closed", "live after close");
 }
 
-async function logsFollowStore(context: CheckContext): Promise<void> {
+async function logsFollowStore(context: Context): Promise<void> {
   const { backend } = context;
   const logs = methodOf(context, "logs");
   const ref = fixturesOf(backend).ref("missing");
@@ -159,7 +158,7 @@ async function logsFollowStore(context: CheckContext): Promise<void> {
   await assertRejects(logs(ref), "closed", "logs after close");
 }
 
-async function apiResourcesAreUsable(context: CheckContext): Promise<void> {
+async function apiResourcesAreUsable(context: Context): Promise<void> {
   const { backend, capabilities } = context;
   const apiResources = methodOf(context, "apiResources");
   const seen = new Set<string>();

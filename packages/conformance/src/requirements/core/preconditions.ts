@@ -3,7 +3,6 @@
 import { BackendError, type Revision } from "@engenho/sdk";
 import { fail, rejection } from "../../checks/assertions.ts";
 import { fixturesOf } from "../../checks/fixtures/fixtures.ts";
-import type { CheckContext } from "../../stores/check-context.ts";
 import {
   applyAll,
   incrementCounter,
@@ -13,6 +12,7 @@ import {
   scenario,
   tryPreconditions,
 } from "../../checks/scenarios/index.ts";
+import type { Context } from "../../stores/context.ts";
 import { coreMust } from "../chapters.ts";
 import { supportsPreconditions } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
@@ -25,6 +25,7 @@ export const preconditionRequirements: readonly Requirement[] = [
     why: "This prevents lost updates when two clients read, modify and write a resource.",
     fix: "Compare and write atomically: in one transaction, in one conditional call to the system, or under a per-resource lock.",
     appliesTo: supportsPreconditions("replace"),
+    cost: "basic",
     check: conditionalReplace,
   }),
   coreMust({
@@ -43,6 +44,7 @@ export const preconditionRequirements: readonly Requirement[] = [
     why: "A caller must learn that its view is stale, even if it writes what is already stored.",
     fix: "Check `ifRevision` before the shortcut for identical bytes.",
     appliesTo: supportsPreconditions("replace"),
+    reliesOn: ["CORE-044"],
     check: scenario(tryPreconditions({ violate: ["unchanged"] })),
   }),
   coreMust({
@@ -52,6 +54,7 @@ export const preconditionRequirements: readonly Requirement[] = [
     why: "If two callers win the race, both believe that they own the resource.",
     fix: "Make the existence check and the write atomic, also between calls in the same process.",
     appliesTo: supportsPreconditions("create"),
+    reliesOn: ["CORE-045"],
     check: scenario(...repeat(3, raceOnRevision({ writers: 6 }))),
   }),
   coreMust({
@@ -61,6 +64,7 @@ export const preconditionRequirements: readonly Requirement[] = [
     why: "A lost update can overdraw a quota or assign one address twice.",
     fix: "Hold the resource's lock or transaction from the `ifRevision` comparison until the write completes.",
     appliesTo: supportsPreconditions("replace"),
+    reliesOn: ["CORE-044"],
     check: scenario(
       applyAll(),
       ...repeat(6, optional(raceOnRevision({ writers: 6 }))),
@@ -69,7 +73,7 @@ export const preconditionRequirements: readonly Requirement[] = [
   }),
 ];
 
-async function conditionalReplace(context: CheckContext): Promise<void> {
+async function conditionalReplace(context: Context): Promise<void> {
   await scenario(tryPreconditions({ violate: ["replace"] }))(context);
   const { format, body } = fixturesOf(context.backend).manifest({ name: "conditional" });
   await context.backend.apply(format, body);

@@ -2,10 +2,8 @@
 
 import fc from "fast-check";
 import { assertEqual, assertReference, assertRejects, fail } from "../../checks/assertions.ts";
-import { referenceCalls } from "../../checks/verb-calls.ts";
 import { fixturesOf } from "../../checks/fixtures/fixtures.ts";
 import { invalidFields, weirdNames } from "../../checks/fixtures/weird-names.ts";
-import type { CheckContext } from "../../stores/check-context.ts";
 import {
   applyOrDelete,
   applySimilarReferences,
@@ -13,6 +11,8 @@ import {
   scenario,
 } from "../../checks/scenarios/index.ts";
 import { unique } from "../../checks/scenarios/references.ts";
+import { referenceCalls } from "../../checks/verb-calls.ts";
+import type { Context } from "../../stores/context.ts";
 import { anyOf } from "../applicability.ts";
 import { coreMust } from "../chapters.ts";
 import { acceptsAnything, hasOwnManifests } from "../conditions.ts";
@@ -112,7 +112,7 @@ const field = fc
   .filter(
     (text) => !text.split(/[/\\]/).includes("..") && !text.includes("\0") && text.isWellFormed(),
   );
-function arbitraryReferences(context: CheckContext): Promise<void> {
+function arbitraryReferences(context: Context): Promise<void> {
   const reference = fc.record(
     { kind: field, name: field, namespace: field },
     { requiredKeys: ["kind", "name"], noNullPrototype: true },
@@ -129,7 +129,7 @@ function arbitraryReferences(context: CheckContext): Promise<void> {
   )(context);
 }
 
-async function traversalIsRejectedInApply({ backend }: CheckContext): Promise<void> {
+async function traversalIsRejectedInApply({ backend }: Context): Promise<void> {
   const fixtures = fixturesOf(backend);
   const traversals = invalidFields.filter(({ isTraversal }) => isTraversal === true);
   // A subject's `manifest` hook can write only its own kinds.
@@ -155,10 +155,7 @@ async function traversalIsRejectedInApply({ backend }: CheckContext): Promise<vo
   );
 }
 
-async function invalidReferencesAreRejected({
-  backend,
-  capabilities,
-}: CheckContext): Promise<void> {
+async function invalidReferencesAreRejected({ backend, capabilities }: Context): Promise<void> {
   const fixtures = fixturesOf(backend);
   // Store and cache the resources that an empty namespace or a lone surrogate could be confused
   // with.
@@ -186,7 +183,7 @@ async function invalidReferencesAreRejected({
   }
 }
 
-async function emptyNamespaceIsNone({ backend }: CheckContext): Promise<void> {
+async function emptyNamespaceIsNone({ backend }: Context): Promise<void> {
   const kind = backend.capabilities.implicitNamespace === undefined ? "ConfigMap" : "Node";
   for (const [name, namespace] of Object.entries({ empty: "", null: null })) {
     const body = JSON.stringify({
@@ -200,7 +197,7 @@ async function emptyNamespaceIsNone({ backend }: CheckContext): Promise<void> {
   }
 }
 
-async function groupsAreKeptApart({ backend }: CheckContext): Promise<void> {
+async function groupsAreKeptApart({ backend }: Context): Promise<void> {
   const expected: readonly (readonly [apiVersion: string, kind: string])[] = [
     ["v1", "Service"],
     ["serving.knative.dev/v1", "Service.serving.knative.dev"],

@@ -6,7 +6,6 @@ import { BackendError, type StoreBackend } from "@engenho/sdk";
 import { assertBytes, assertEqual, fail, rejection, show } from "../../checks/assertions.ts";
 import { fixturesOf } from "../../checks/fixtures/fixtures.ts";
 import { keepsBytes } from "../../checks/fixtures/kind-capabilities.ts";
-import type { CheckContext } from "../../stores/check-context.ts";
 import {
   floodExternally,
   openHandleDuringWrites,
@@ -16,6 +15,7 @@ import {
   watchAll,
   writeThroughAllHandles,
 } from "../../checks/scenarios/index.ts";
+import type { Context } from "../../stores/context.ts";
 import { allOf, anyOf, condition } from "../applicability.ts";
 import { coreMust } from "../chapters.ts";
 import { declares, hasHook, isDurable } from "../conditions.ts";
@@ -75,6 +75,7 @@ export const sharingRequirements: readonly Requirement[] = [
       ),
     ),
     handles: 3,
+    reliesOn: ["EXT-001", "EXT-004"],
     check: scenarioNeeding(
       "outside",
       optional(watchAll()),
@@ -94,7 +95,7 @@ export const sharingRequirements: readonly Requirement[] = [
   }),
 ];
 
-async function remainingResourcesAreIntact(context: CheckContext): Promise<void> {
+async function remainingResourcesAreIntact(context: Context): Promise<void> {
   const { backend, capabilities } = context;
   const fixtures = fixturesOf(backend);
   const applied = [1, 2].map((value) => fixtures.manifest({ name: "forgotten", value }));
@@ -112,7 +113,7 @@ async function remainingResourcesAreIntact(context: CheckContext): Promise<void>
   await assertVerbsWork(reopened, "on a reopened store without durability");
 }
 
-async function privateStoresAreApart(context: CheckContext): Promise<void> {
+async function privateStoresAreApart(context: Context): Promise<void> {
   const { backend, capabilities } = context;
   const fixtures = fixturesOf(backend);
   const mine = fixtures.manifest({ name: "both", value: "first" });

@@ -2,12 +2,9 @@
 
 import type { StoreBackend } from "@engenho/sdk";
 import { assert, assertBytes, assertEqual, rejection } from "../../checks/assertions.ts";
-import { assertVerbsReject } from "../../checks/verb-calls.ts";
-import { recordWatch } from "../../checks/watch-recorder.ts";
 import { applyNamed, assertSamples } from "../../checks/fixtures/apply-manifests.ts";
 import { fixturesOf } from "../../checks/fixtures/fixtures.ts";
 import { keepsBytes } from "../../checks/fixtures/kind-capabilities.ts";
-import type { CheckContext } from "../../stores/check-context.ts";
 import {
   applyAll,
   applyRandom,
@@ -27,6 +24,9 @@ import {
   verifyAllHandles,
   watchAll,
 } from "../../checks/scenarios/index.ts";
+import { assertVerbsReject } from "../../checks/verb-calls.ts";
+import { recordWatch } from "../../checks/watch-recorder.ts";
+import type { Context } from "../../stores/context.ts";
 import { anyOf } from "../applicability.ts";
 import { coreMust } from "../chapters.ts";
 import { declares } from "../conditions.ts";
@@ -40,6 +40,7 @@ export const stateRequirements: readonly Requirement[] = [
       "While `close` is in progress, every verb rejects with `closed` and outcome `none`, and has no effect.",
     why: "Otherwise a write that starts during `close` is neither awaited nor rejected.",
     fix: "Set the state to `closing` in `close`, before its first `await`.",
+    reliesOn: ["CORE-100"],
     check: closingVerbsReject,
   }),
   coreMust({
@@ -73,6 +74,7 @@ export const stateRequirements: readonly Requirement[] = [
       "After a store is reopened, every verb works on the new handle and the old handle stays closed.",
     why: "A closed handle that works again writes to a store that it no longer owns.",
     fix: "Keep the open or closed state in the handle, not in a connection or registry that handles share.",
+    reliesOn: ["CORE-100"],
     check: closedHandlesStayClosed,
   }),
   coreMust({
@@ -82,6 +84,7 @@ export const stateRequirements: readonly Requirement[] = [
     why: "A second process must not disturb the one that is already using the store.",
     fix: "Check what a failed `open` cleans up (locks, temporary files), and look for shared resources without reference counts.",
     appliesTo: anyOf(declares("sharing", "exclusive"), declares("sharing", "shared")),
+    reliesOn: ["CORE-018"],
     check: scenarioNeeding(
       "reopen",
       optional(watchAll()),
@@ -96,7 +99,7 @@ export const stateRequirements: readonly Requirement[] = [
   }),
 ];
 
-async function closingVerbsReject(context: CheckContext): Promise<void> {
+async function closingVerbsReject(context: Context): Promise<void> {
   const { backend, capabilities } = context;
   const fixtures = fixturesOf(backend);
   const kept = await applyNamed(backend, "kept");
@@ -126,7 +129,7 @@ async function closingVerbsReject(context: CheckContext): Promise<void> {
     );
 }
 
-async function countsAnswerInEveryState({ backend, capabilities }: CheckContext): Promise<void> {
+async function countsAnswerInEveryState({ backend, capabilities }: Context): Promise<void> {
   const fixtures = fixturesOf(backend);
   const { format, body } = fixtures.manifest({ name: "counted" });
   assertCountsAgree(backend, "on a new store");
@@ -155,7 +158,7 @@ function assertCountsAgree(backend: StoreBackend, when: string): void {
   );
 }
 
-async function closedHandlesStayClosed(context: CheckContext): Promise<void> {
+async function closedHandlesStayClosed(context: Context): Promise<void> {
   const { backend: closed, capabilities } = context;
   const kept = await applyNamed(closed, "kept");
   const reopened = await context.openAnew();

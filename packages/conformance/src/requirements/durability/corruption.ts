@@ -2,8 +2,6 @@
 
 import { assertRejects } from "../../checks/assertions.ts";
 import { applyNamed } from "../../checks/fixtures/apply-manifests.ts";
-import type { CheckContext } from "../../stores/check-context.ts";
-import type { Damage } from "../../subject/subject.ts";
 import {
   applyAll,
   applyRandom,
@@ -14,8 +12,10 @@ import {
   listOtherScopes,
   scenarioNeeding,
 } from "../../checks/scenarios/index.ts";
+import type { Context } from "../../stores/context.ts";
+import type { Damage } from "../../subject/subject.ts";
 import { type Condition, condition } from "../applicability.ts";
-import { durabilityMust } from "../chapters.ts";
+import { durabilityMust, durabilityShould } from "../chapters.ts";
 import { isDurable, supportsPreconditions, supportsRestore } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
 
@@ -69,6 +69,7 @@ export const corruptionRequirements: readonly Requirement[] = [
       "A store with a corrupt resource still opens, and `get`, `apply` and `delete` work for all other resources.",
     why: "One bad sector must not make a thousand resources unavailable.",
     fix: "In a Driver's `load`, add unreadable entries to `damaged` and continue. Fill in `known` with the kind, namespace (null for none) and name from the key or path. If `known` is incomplete, other resources count as possibly corrupt, and a write cannot repair the entry.",
+    reliesOn: ["DUR-017"],
     check: scenarioNeeding("damage", applyAll(), corruptAndRepair({ repair: "apply" })),
   }),
   durabilityMust({
@@ -77,6 +78,7 @@ export const corruptionRequirements: readonly Requirement[] = [
       "`get` of a corrupt resource rejects with `corrupt` and includes the reference. It never rejects with `not_found`.",
     why: "On `not_found`, a controller recreates the resource and overwrites data that could have been recovered.",
     fix: "Use `not_found` only for missing entries. Report every other read problem as `corrupt`, with the reference.",
+    reliesOn: ["DUR-017"],
     check: scenarioNeeding("damage", corruptAndRepair({ repair: "apply", probes: [getCorrupt] })),
   }),
   durabilityMust({
@@ -85,27 +87,28 @@ export const corruptionRequirements: readonly Requirement[] = [
       "A list, watch or snapshot that would include a corrupt resource rejects with `corrupt` and names the resource. It never omits the resource silently.",
     why: "A controller deletes what a list omits, and a backup that omits a resource is incomplete.",
     fix: "Reject the whole call, and put the entry's name, path or key in the message.",
+    reliesOn: ["DUR-017"],
     check: scenarioNeeding("damage", corruptAndRepair({ repair: "apply", probes: [listCorrupt] })),
   }),
-  {
-    level: "SHOULD",
-    profile: "durability",
+  durabilityShould({
     id: "DUR-015",
     title: "A corrupt resource does not affect lists and watches of other kinds or namespaces.",
     why: "One corrupt resource should disable as little as possible.",
     fix: "Derive the kind and namespace from the path or key, and report them in `known`.",
+    reliesOn: ["DUR-017"],
     check: scenarioNeeding(
       "damage",
       corruptAndRepair({ repair: "apply", probes: [listOtherScopes] }),
     ),
     appliesTo: isDurable,
-  },
+  }),
   durabilityMust({
     id: "DUR-016",
     title:
       "`diagnostics` counts corrupt resources in `counts.damaged`, and `resourceCount` counts only readable ones.",
     why: "Operators should learn of corruption from metrics before a client hits it.",
     fix: "Count unreadable entries separately in `load`. Give each a complete `known`, so that a repair removes it from the count.",
+    reliesOn: ["DUR-013", "DUR-017"],
     check: scenarioNeeding("damage", applyRandom(), corruptAndRepair({ repair: "apply" })),
   }),
   durabilityMust({
@@ -122,6 +125,7 @@ export const corruptionRequirements: readonly Requirement[] = [
       '`apply` with `ifRevision: "absent"` on a corrupt resource rejects with `conflict`, because the resource exists.',
     why: "Clients use create-only writes to be sure that they overwrite nothing.",
     fix: "Treat a corrupt entry as existing when you check preconditions.",
+    reliesOn: ["DUR-017"],
     check: scenarioNeeding(
       "damage",
       corruptAndRepair({ repair: "apply", probes: [createCorrupt] }),
@@ -146,7 +150,7 @@ export const corruptionRequirements: readonly Requirement[] = [
   }),
 ];
 
-async function unknownVersionsStayClosed(context: CheckContext): Promise<void> {
+async function unknownVersionsStayClosed(context: Context): Promise<void> {
   await applyNamed(context.backend, "kept");
   await context.outdate();
   for (const time of ["", " a second time"])

@@ -4,7 +4,8 @@
  */
 
 import { assert, assertResolves } from "../../checks/assertions.ts";
-import type { CheckContext, Instance, StepListener } from "../../stores/check-context.ts";
+import type { Instance, StepListener } from "../../stores/check-context.ts";
+import type { Context, Store } from "../../stores/context.ts";
 import { settleWithin } from "../../stores/timing/deadline.ts";
 import { nextTurn } from "../../stores/timing/next-turn.ts";
 
@@ -24,7 +25,7 @@ interface CrashImage {
 
 /** A store whose last write is interrupted at every crash point. */
 export interface CrashingStore {
-  readonly store: Instance;
+  readonly store: Store;
   /**
    * Makes a write, and opens a crash image from each of its crash points and from just after it. If
    * the subject has `steps`, the store is then closed and each step of closing is a crash point
@@ -55,7 +56,7 @@ export interface ImageRange {
 
 /** Opens a fresh store. The range applies only to images from before the acknowledgement. */
 export async function openCrashingStore(
-  context: CheckContext,
+  context: Context,
   by: CrashHook,
   { skip, count }: ImageRange = { skip: 0, count: Infinity },
 ): Promise<CrashingStore> {
@@ -64,7 +65,7 @@ export async function openCrashingStore(
     if (by === "cutPower" || kind === "change") take?.();
   });
   const turns =
-    context.subject?.endpoint === undefined ? pointsAtEachTurn : pointsAtEachTurnOnServer;
+    context.subject.endpoint === undefined ? pointsAtEachTurn : pointsAtEachTurnOnServer;
   const lastWrite: CrashingStore["lastWrite"] = async (write, what, onStep) => {
     const points: Promise<CrashImage>[] = [];
     let passed = 0;

@@ -4,10 +4,11 @@ import fc from "fast-check";
 import type { StoreBackend } from "@engenho/sdk";
 import { assertResolves } from "../../checks/assertions.ts";
 import { fixturesOf } from "../../checks/fixtures/fixtures.ts";
-import type { CheckContext, Instance } from "../../stores/check-context.ts";
-import { isQuickMode } from "../../stores/check-settings.ts";
-import type { Script, ScriptCall } from "../../stores/kill/script.ts";
 import { plural } from "../../checks/scenarios/plural.ts";
+import type { Instance } from "../../stores/check-context.ts";
+import { isQuick } from "../../stores/check-settings.ts";
+import type { Context } from "../../stores/context.ts";
+import type { Script, ScriptCall } from "../../stores/kill/script.ts";
 import { durabilityMust } from "../chapters.ts";
 import { assertVerbsWork } from "../core/verbs-work.ts";
 import type { Requirement } from "../requirement.ts";
@@ -38,10 +39,10 @@ const clients = 4;
 const writesEach = 12;
 
 /** Each round continues with the store that the previous round left. */
-async function writersAreKilled(context: CheckContext): Promise<void> {
-  const { seed, full, lives } = context;
+async function writersAreKilled(context: Context): Promise<void> {
+  const { seed, full, size } = context;
   // Starting a process takes longer than most checks.
-  const numRuns = full ? 10 : isQuickMode(lives) ? 1 : 3;
+  const numRuns = full ? 10 : isQuick(size) ? 1 : 3;
   const point = fc.record({
     acknowledged: fc.integer({ min: 1, max: clients * writesEach - 8 }),
     turns: fc.integer({ min: 0, max: 6 }),
@@ -69,7 +70,7 @@ async function writersAreKilled(context: CheckContext): Promise<void> {
   }
 }
 
-async function killedStoresOpen(context: CheckContext): Promise<void> {
+async function killedStoresOpen(context: Context): Promise<void> {
   const writes = Array.from({ length: clients }, (_, client) => ownWrites(client, 0, new Map()));
   const script = scriptOf(context.backend, writes, { acknowledged: 5, turns: 1 });
   const { open } = await context.killed(script);

@@ -2,11 +2,11 @@
 
 import { assertResolves } from "../../checks/assertions.ts";
 import { restores } from "../../checks/fixtures/snapshot-capabilities.ts";
-import type { CheckContext, Instance } from "../../stores/check-context.ts";
-import { isQuickMode } from "../../stores/check-settings.ts";
 import { crashThenWrite, scenarioNeeding } from "../../checks/scenarios/index.ts";
-import { notApplicable } from "../../checks/scenarios/not-applicable.ts";
 import { awaitedLater } from "../../checks/scenarios/pause.ts";
+import type { Instance } from "../../stores/check-context.ts";
+import { isQuick } from "../../stores/check-settings.ts";
+import type { Context } from "../../stores/context.ts";
 import { type Condition, condition } from "../applicability.ts";
 import { durabilityMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
@@ -31,6 +31,7 @@ export const recoveryRequirements: readonly Requirement[] = [
       "What a store shows after recovering from a crash, and every write that it acknowledges afterwards, survives the next crash. Older data does not reappear.",
     why: "Crashes often repeat, and replaying a journal twice restores data that has since been replaced.",
     fix: "Durably clear a journal or intent record after applying it and before the next write.",
+    reliesOn: ["DUR-008", "DUR-011"],
     check: scenarioNeeding(
       "crash",
       crashThenWrite({ verb: "writes", at: 1 }),
@@ -53,6 +54,7 @@ export const recoveryRequirements: readonly Requirement[] = [
       "A crash at any step of recovery from an earlier crash loses nothing: acknowledged writes are present, and the in-flight write is either complete or absent.",
     why: "A machine in a reboot loop interrupts recovery again and again.",
     fix: "Make every recovery step idempotent, and remove the journal last.",
+    cost: "slow",
     check: crashWhileRecovering,
     appliesTo: hasSteps,
   }),
@@ -64,7 +66,7 @@ const start: State = new Map([
 ]);
 
 /** A replace, a delete and a restore, each starting from `start`. */
-function writesOf({ capabilities }: CheckContext): readonly Write[] {
+function writesOf({ capabilities }: Context): readonly Write[] {
   const restored: State = new Map(["a", "c"].map((name) => [name, "restored"]));
   return [
     { verb: "apply", name: "a", value: "new" },
@@ -76,14 +78,14 @@ function writesOf({ capabilities }: CheckContext): readonly Write[] {
   ];
 }
 
-async function crashWhileCreating(context: CheckContext): Promise<void> {
+async function crashWhileCreating(context: Context): Promise<void> {
   const ends: Promise<Instance>[] = [];
   let isOpening = true;
   const store = await context.openAnother((made, kind) => {
     if (isOpening && kind === "change") ends.push(awaitedLater(made.left("crash")));
   });
   isOpening = false;
-  if (ends.length === 0) notApplicable(context, "creating a store reports no storage steps");
+  if (ends.length === 0) context.notApplicable("creating a store reports no storage steps");
   for (const [step, opening] of ends.entries()) {
     const what = `after a crash at step ${step + 1} of ${ends.length} of creating the store`;
     const end = await assertResolves(opening, `opening the store ${what}`);
@@ -95,11 +97,11 @@ async function crashWhileCreating(context: CheckContext): Promise<void> {
   await store.discard();
 }
 
-async function crashWhileRecovering(context: CheckContext): Promise<void> {
+async function crashWhileRecovering(context: Context): Promise<void> {
   let crashPoints = 0;
   for (const write of writesOf(context)) {
-    if (crashPoints > 0 && isQuickMode(context.lives))
-      return context.note?.("quick mode tested the recovery from only one kind of write");
+    if (crashPoints > 0 && isQuick(context.size))
+      return context.note("quick mode tested the recovery from only one kind of write");
     const { store, lastWrite } = await openStarted(context);
     const ends: Promise<Instance>[] = [];
     let isOpening = true;
@@ -124,15 +126,15 @@ async function crashWhileRecovering(context: CheckContext): Promise<void> {
     }
     await store.discard();
   }
-  if (crashPoints === 0) notApplicable(context, "recovering from a crash reports no storage steps");
+  if (crashPoints === 0) context.notApplicable("recovering from a crash reports no storage steps");
 }
 
-async function openStarted(context: CheckContext): Promise<CrashingStore> {
+async function openStarted(context: Context): Promise<CrashingStore> {
   const ending = await openCrashingStore(context, "crash");
   for (const [name, value] of start)
     await perform(ending.store.backend, { verb: "apply", name, value });
   return ending;
 }
 
-const reopens = ({ subject, lives }: CheckContext): boolean =>
-  subject?.reopen !== undefined && !isQuickMode(lives);
+const reopens = ({ subject, size }: Context): boolean =>
+  subject.reopen !== undefined && !isQuick(size);

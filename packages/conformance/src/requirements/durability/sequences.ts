@@ -8,10 +8,7 @@ import { fixturesOf } from "../../checks/fixtures/fixtures.ts";
 import { maxBodyBytesOf } from "../../checks/fixtures/kind-capabilities.ts";
 import { longestValue } from "../../checks/fixtures/large-manifests.ts";
 import { restores } from "../../checks/fixtures/snapshot-capabilities.ts";
-import type { CheckContext } from "../../stores/check-context.ts";
-import { isQuickMode } from "../../stores/check-settings.ts";
 import { mapConcurrently } from "../../checks/map-concurrently.ts";
-import { splittable } from "../../checks/splittable.ts";
 import {
   applyMany,
   crashAndRecover,
@@ -24,16 +21,19 @@ import {
   saveListCursors,
   scenarioNeeding,
 } from "../../checks/scenarios/index.ts";
+import { isQuick } from "../../stores/check-settings.ts";
+import { type Check, type Context, withOwnStores } from "../../stores/context.ts";
 import { anyOf, condition } from "../applicability.ts";
 import { durabilityMust } from "../chapters.ts";
 import { declares, supportsRestore, supportsWatch } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
 import {
   type CrashHook,
-  nameOf as nameOfCrash,
-  openCrashingStore,
+  type CrashingStore,
   type ImageRange,
   imagesPerPoint,
+  nameOf as nameOfCrash,
+  openCrashingStore,
 } from "./crash-points.ts";
 import {
   afterWrite,
@@ -45,10 +45,15 @@ import {
   stateOf,
   type Write,
 } from "./store-state.ts";
-import { withOwnStores } from "../../checks/own-stores.ts";
 
 /** A store, and as many of its crash images as may be open at once under a limit. */
 const handles = 8;
+
+/**
+ * The number of parts that the sequences are split into, so that several worker processes can share
+ * them.
+ */
+const shards = 4;
 
 export const durabilitySequenceRequirements: readonly Requirement[] = [
   durabilityMust({
@@ -57,6 +62,7 @@ export const durabilitySequenceRequirements: readonly Requirement[] = [
       "After a crash at any point in any sequence of up to three applies, deletes and restores, every acknowledged write is present. The in-flight write is either complete or absent (per resource, for a resumable restore), and can be repeated.",
     why: "Each step of a write leaves a different state in storage, and recovery often overlooks one of them.",
     fix: "Make one step the commit point. Recovery discards everything before it and repeats everything after it.",
+    cost: "slow",
     check: crashEverySequence("crash", () => 3),
     handles,
   }),
@@ -67,6 +73,8 @@ export const durabilitySequenceRequirements: readonly Requirement[] = [
     why: "After a power loss, a rename can be on disk while the renamed file's contents are not.",
     fix: "Sync the file, then rename it, then sync the directory.",
     // Power loss takes two images per crash point, so only a full run uses three writes.
+    cost: "slow",
+    reliesOn: ["CORE-105"],
     check: crashEverySequence("cutPower", (full) => (full ? 3 : 2)),
     handles,
     appliesTo: declares("durability", "power-loss"),
@@ -77,6 +85,8 @@ export const durabilitySequenceRequirements: readonly Requirement[] = [
       "A crash during a write leaves the complete old body or the complete new body, however large it is.",
     why: "Bodies larger than a page, chunk or row use a separate code path that is rarely tested.",
     fix: "Store the parts first, then make them visible with one final write.",
+    cost: "slow",
+    reliesOn: ["DUR-008", "DUR-011"],
     check: crashLargeWrites,
     handles,
   }),
@@ -102,6 +112,7 @@ export const durabilitySequenceRequirements: readonly Requirement[] = [
       "After a crash, no earlier revision of a resource is issued again, and none is accepted once the resource has changed.",
     why: "A counter that is saved only at `close` restarts from an old value, so a client's stale revision matches a newer change.",
     fix: "Persist the counter with each write, or add a new random component to revisions each time the store opens.",
+    reliesOn: ["DUR-008", "DUR-011"],
     check: scenarioNeeding(
       "crash",
       rewriteOne({ times: 3 }),
@@ -118,6 +129,7 @@ export const durabilitySequenceRequirements: readonly Requirement[] = [
       "A watch resumed from a cursor issued before a crash delivers the missed changes, or a `reset` and the current state. It never leaves a gap.",
     why: "A controller resumes from its saved cursor without knowing that the store crashed.",
     fix: "Put an identifier of the current run in every cursor, and answer other runs' cursors with a `reset`.",
+    reliesOn: ["DUR-008", "DUR-011"],
     check: scenarioNeeding(
       "crash",
       rewriteOne(),
@@ -135,7 +147,7 @@ export const durabilitySequenceRequirements: readonly Requirement[] = [
  * Uses bodies larger than a typical block, page or chunk, up to `maxBodyBytes`. Power loss uses
  * smaller ones, because each sync is a crash point too.
  */
-async function crashLargeWrites(context: CheckContext): Promise<void> {
+async function crashLargeWrites(context: Context): Promise<void> {
   const { backend, capabilities, subject } = context;
   const room = maxBodyBytesOf(capabilities, fixturesOf(backend).kind);
   const large = (letter: string, size: number): Write => ({
@@ -144,12 +156,12 @@ async function crashLargeWrites(context: CheckContext): Promise<void> {
     value: letter.repeat(longestValue(backend, "a", Math.min(size, room))),
   });
   await crashSequence(context, "crash", [large("a", 2 ** 20), large("b", 2 ** 20)]);
-  if (isQuickMode(context.lives)) return context.note?.("quick mode tested only the largest body");
+  if (isQuick(context.size)) return context.note("quick mode tested only the largest body");
   await crashSequence(context, "crash", [large("a", 150_000)]);
   await crashSequence(context, "crash", [large("a", 150_000)], large("b", 1_000));
   for (const last of possibleWrites(capabilities, new Map([["a", ""]]), "short"))
     await crashSequence(context, "crash", [large("a", 70_000), last]);
-  if (capabilities.durability === "power-loss" && subject?.cutPower !== undefined)
+  if (capabilities.durability === "power-loss" && subject.cutPower !== undefined)
     await crashSequence(context, "cutPower", [large("a", 150_000)]);
 }
 
@@ -162,19 +174,10 @@ const lanes = 4;
 /** Quick mode starts no sequence of several writes after this time, and reports how many it ran. */
 const quickModeLimitMs = 1_000;
 
-/**
- * The number of parts that the sequences are split into, so that several worker processes can share
- * them.
- */
-const shards = 4;
-
-function crashEverySequence(
-  by: CrashHook,
-  maxWrites: (full: boolean) => number,
-): Requirement["check"] {
-  const check: Requirement["check"] = async (context) => {
-    const deadline = isQuickMode(context.lives) ? performance.now() + quickModeLimitMs : Infinity;
-    const shard = context.lives?.scenario;
+function crashEverySequence(by: CrashHook, maxWrites: (full: boolean) => number): Check {
+  const check: Check = async (context) => {
+    const deadline = isQuick(context.size) ? performance.now() + quickModeLimitMs : Infinity;
+    const shard = context.part;
     const shortestFirst = sequences(context.capabilities, maxWrites(context.full))
       .toSorted((one, other) => one.length - other.length)
       .filter((_, i) => shard === undefined || i % shards === shard);
@@ -184,14 +187,14 @@ function crashEverySequence(
       Number.isFinite(context.handles) ? 1 : lanes,
       async (writes) => {
         if (writes.length > 1 && performance.now() >= deadline) return;
-        await crashSequence(context, by, writes);
+        await context.runCase(() => crashSequence(context, by, writes));
         completed++;
       },
     );
     if (completed < shortestFirst.length)
-      context.note?.(`quick mode ran ${completed} of ${shortestFirst.length} write sequences`);
+      context.note(`quick mode ran ${completed} of ${shortestFirst.length} write sequences`);
   };
-  return splittable(withOwnStores(check), () => shards);
+  return Object.assign(withOwnStores(check), { parts: shards });
 }
 
 /**
@@ -199,28 +202,35 @@ function crashEverySequence(
  * Each crash image must then accept that write again, or `next`.
  */
 async function crashSequence(
-  context: CheckContext,
+  context: Context,
   by: CrashHook,
   writes: readonly Write[],
   next?: Write,
 ): Promise<void> {
   // The context's store, the crashing one and the images after the write also need handles.
-  const count = (context.handles ?? Infinity) - 2 - imagesPerPoint(by);
+  const count = context.handles - 2 - imagesPerPoint(by);
   for (let skip = 0, hasMore = true; hasMore; skip += count) {
-    hasMore = await crashInRange(context, by, { skip, count }, writes, next);
+    const range = { skip, count };
+    const crashing = await openCrashingStore(context, by, range);
+    try {
+      hasMore = await crashInRange(context, crashing, by, range, writes, next);
+    } catch (error) {
+      await crashing.store.abandon();
+      throw error;
+    }
   }
 }
 
 /** Runs the sequence on a new store. Returns whether its write had crash points after the range. */
 async function crashInRange(
-  context: CheckContext,
+  context: Context,
+  { store, lastWrite }: CrashingStore,
   by: CrashHook,
   range: ImageRange,
   writes: readonly Write[],
   next: Write | undefined,
 ): Promise<boolean> {
   const last = writes.at(-1) as Write;
-  const { store, lastWrite } = await openCrashingStore(context, by, range);
   let before: State = new Map();
   for (const write of writes.slice(0, -1)) {
     await perform(store.backend, write);
@@ -241,7 +251,7 @@ async function crashInRange(
     const allowed = isAcknowledged ? [after] : between(before, last, context.capabilities);
     assertState(await stateOf(end.backend, when), allowed, `the resources ${when}`);
     // Leftovers that block a write also occur in short sequences, so long ones skip this check.
-    const reopens = writes.length === 1 && context.subject?.reopen !== undefined;
+    const reopens = writes.length === 1 && context.subject.reopen !== undefined;
     if (writes.length < 3) await assertAcceptsWrite(end, next ?? last, before, when, reopens);
     await end.discard();
   });

@@ -6,9 +6,9 @@
 
 import { BackendError, encodeSnapshot, type Resource, type StoreBackend } from "@engenho/sdk";
 import { assertEqual, assertResolves, fail, rejection } from "../../checks/assertions.ts";
-import { assertKept } from "../../checks/kept-fields.ts";
 import { fixturesOf, type Manifest } from "../../checks/fixtures/fixtures.ts";
 import { snapshotEntry } from "../../checks/fixtures/snapshot-entry.ts";
+import { assertKept } from "../../checks/kept-fields.ts";
 import type { Instance } from "../../stores/check-context.ts";
 import { blaming, treatAsResult } from "../../stores/history/suspects.ts";
 

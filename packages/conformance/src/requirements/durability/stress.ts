@@ -52,8 +52,9 @@ export const durabilityStressRequirements: readonly Requirement[] = [
       "A store keeps every acknowledged write across any sequence of closes, crashes, corruption and reopens.",
     why: "State left by one run may cause a failure only two restarts later.",
     fix: "Check what is stored in addition to the resources (counters, positions, logs) and what clears it.",
-    isBroad: true,
+    cost: "stress",
     handles: 8,
+    reliesOn: ["CORE-118"],
     check: stressScenarios({
       scripts: [
         [

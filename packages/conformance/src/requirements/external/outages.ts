@@ -23,6 +23,8 @@ export const outageRequirements: readonly Requirement[] = [
     why: "A controller only waits on its watch. If just a read revives the stream, it waits forever.",
     fix: "End `changes` or throw when the connection closes, and the SDK calls it again. A client library that reconnects by itself often does not subscribe again.",
     appliesTo: allOf(canDisconnect, supportsWatch),
+    cost: "sleeping",
+    reliesOn: ["EXT-014"],
     check: throughRelay(
       scenarioNeeding(
         "outside",
@@ -42,6 +44,7 @@ export const outageRequirements: readonly Requirement[] = [
     fix: "In `changes`, compare `from` with the system's current position too, not only with the next record. Check the boundary: one missing record is a gap.",
     appliesTo: allOf(hasHook("compact"), canDisconnect),
     handles: 3,
+    reliesOn: ["DUR-025", "EXT-015"],
     check: throughRelay(
       scenarioNeeding(
         "outside",
@@ -59,6 +62,7 @@ export const outageRequirements: readonly Requirement[] = [
     why: "Firewalls and load balancers drop idle connections without telling either end.",
     fix: "Give the Driver a `sync`, which the SDK calls while a watch is idle, or expect heartbeats in `changes`. Throw `unavailable` for a connection that turns out to be closed.",
     appliesTo: allOf(hasHook("endpoint"), supportsWatch),
+    cost: "sleeping",
     check: throughRelay(scenarioNeeding("outside", applyAll(), watchAll(), silenceConnections())),
   }),
 ];

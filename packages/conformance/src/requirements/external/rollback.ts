@@ -4,18 +4,17 @@ import { BackendError, type StoreBackend } from "@engenho/sdk";
 import { fail, rejection } from "../../checks/assertions.ts";
 import { applyNamed } from "../../checks/fixtures/apply-manifests.ts";
 import { fixturesOf } from "../../checks/fixtures/fixtures.ts";
-import type { CheckContext, Instance } from "../../stores/check-context.ts";
-import { formatDuration, settleWithin, timedOut } from "../../stores/timing/deadline.ts";
-import { errorLine } from "../../subject/error-line.ts";
+import { throughRelay } from "../../checks/scenarios/index.ts";
+import { wait } from "../../checks/scenarios/pause.ts";
+import type { Context, Store } from "../../stores/context.ts";
 import { noteProgress } from "../../stores/leaks/requirement-scope.ts";
+import { formatDuration, settleWithin, timedOut } from "../../stores/timing/deadline.ts";
 import {
   hitLimit,
   recoveryTimeoutMs,
   resultTimeoutMs,
 } from "../../stores/timing/result-timeout.ts";
-import { throughRelay } from "../../checks/scenarios/index.ts";
-import { notApplicable } from "../../checks/scenarios/not-applicable.ts";
-import { wait } from "../../checks/scenarios/pause.ts";
+import { errorLine } from "../../subject/error-line.ts";
 import { allOf } from "../applicability.ts";
 import { externalMust, externalShould } from "../chapters.ts";
 import { canDisconnect, declares, hasHook } from "../conditions.ts";
@@ -62,7 +61,7 @@ interface Writes {
 /** How long a handle may show the lost writes before the check asks whether it can know better. */
 const probeAfterMs = 2_000;
 
-async function rollbacksAreNoticed(context: CheckContext, writes: Writes): Promise<void> {
+async function rollbacksAreNoticed(context: Context, writes: Writes): Promise<void> {
   const store = await context.openAnother();
   const { backend } = store;
   for (const name of keptNames.split(", ")) await applyNamed(backend, name);
@@ -72,7 +71,7 @@ async function rollbacksAreNoticed(context: CheckContext, writes: Writes): Promi
 
   const laterNames = Array.from({ length: writes.later }, (_, i) => `later-${i}`);
   const expected = [keptNames, ...laterNames].join(", ");
-  const reconnect = await store.disconnect?.();
+  const reconnect = await store.disconnect();
   let other: StoreBackend | undefined;
   try {
     other = await rollBack(store, image);
@@ -81,8 +80,7 @@ async function rollbacksAreNoticed(context: CheckContext, writes: Writes): Promi
     await reconnect?.();
   }
   if (other === undefined)
-    notApplicable(
-      context,
+    context.notApplicable(
       "crash() did not copy a crash image back into the original store, or not in time",
     );
 
@@ -105,7 +103,7 @@ async function rollbacksAreNoticed(context: CheckContext, writes: Writes): Promi
       probeAt *= 2;
     }
     if (!reachesSystem && elapsedMs > 2 * resultTimeoutMs())
-      notApplicable(context, "after the rollback, the first handle no longer reaches the system");
+      context.notApplicable("after the rollback, the first handle no longer reaches the system");
     if (reachesSystem && elapsedMs > limitMs)
       hitLimit(
         `${formatDuration(limitMs)} after the system went back to a state with only ${expected}, a list gives ${shown.slice(0, 120)}`,
@@ -118,9 +116,9 @@ async function rollbacksAreNoticed(context: CheckContext, writes: Writes): Promi
  * Returns a new handle that shows the image's state, or undefined if the hooks cannot produce one.
  * A copy that replaces is tried first, because `cleanup` may also remove the way to the server.
  */
-async function rollBack(store: Instance, image: Instance): Promise<StoreBackend | undefined> {
+async function rollBack(store: Store, image: Store): Promise<StoreBackend | undefined> {
   for (const clearsFirst of [false, true]) {
-    const opening = store.rollBackTo?.(image, clearsFirst);
+    const opening = store.rollBackTo(image, clearsFirst);
     if (opening === undefined) return undefined;
     // The hooks may wait for the disconnected handle. Give up before the requirement times out.
     const failure = await settleWithin(rejection(opening), (2 * recoveryTimeoutMs()) / 3);

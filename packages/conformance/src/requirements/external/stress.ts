@@ -49,8 +49,9 @@ export const externalStressRequirements: readonly Requirement[] = [
       "All handles of a store converge on the same state, however many handles and other clients write to it.",
     why: "A client whose copy has missed a change undoes other clients' work.",
     fix: "Check how a newly opened handle joins its initial load to the change stream. No change may fall between them.",
-    isBroad: true,
+    cost: "stress",
     handles: 4,
+    reliesOn: ["EXT-008", "CONC-013"],
     check: stressScenarios({
       scripts: [
         [
@@ -136,6 +137,8 @@ export const externalStressRequirements: readonly Requirement[] = [
     fix: "After reconnecting, continue from the last position seen, or reload everything.",
     appliesTo: canDisconnect,
     handles: 3,
+    cost: "slow",
+    reliesOn: ["EXT-020"],
     check: throughRelay(
       scenario(
         applyAll(),

@@ -32,7 +32,7 @@ import {
   writeWithStaleRevision,
 } from "../../checks/scenarios/index.ts";
 import { allOf } from "../applicability.ts";
-import { externalMust } from "../chapters.ts";
+import { externalMust, mustOf } from "../chapters.ts";
 import {
   canDisconnect,
   declares,
@@ -51,6 +51,7 @@ export const externalWriteRequirements: readonly Requirement[] = [
       "A conditional write rejects with `conflict` and changes nothing if another client has since replaced (even with the same bytes), removed or created the resource, whether or not the handle has seen that change. A delete of a removed resource may reject with `not_found`. A write with the new revision succeeds.",
     why: "Preconditions exist for competing writers. Checking only the handle's cache lets a stale writer win.",
     fix: "Compare in the system, in the same operation that writes: a transaction condition, a `resourceVersion` or a check-and-set index.",
+    reliesOn: ["CORE-044", "CORE-045", "CORE-082", "CORE-018"],
     check: scenarioNeeding("outside", writeWithStaleRevision()),
     appliesTo: supportsAnyPrecondition,
   }),
@@ -60,6 +61,7 @@ export const externalWriteRequirements: readonly Requirement[] = [
       "The results of `apply` and `delete` (`created`, `replaced`, `unchanged`, `not_found`) reflect other clients' writes: immediately if `reads` is `linearizable`, otherwise eventually.",
     why: "A caller that receives `unchanged` believes that its manifest is in effect.",
     fix: "Check the system before rejecting a write or reporting it as unchanged. Make the write conditional on the state that you checked.",
+    reliesOn: ["CORE-080"],
     check: scenarioNeeding("outside", writeAfterExternalChange()),
   }),
   externalMust({
@@ -84,6 +86,7 @@ export const externalWriteRequirements: readonly Requirement[] = [
       "A restore also replaces what other clients wrote. Their writes during the restore may or may not remain. A watch receives a `reset` and ends up with the state that `list` returns.",
     why: "A restore that keeps other clients' additions produces a state that was never backed up.",
     fix: "Compare the snapshot with the system's current contents, not with what the handle loaded when it opened.",
+    reliesOn: ["EXT-001", "EXT-004"],
     check: scenarioNeeding(
       "outside",
       watchAll(),
@@ -100,6 +103,7 @@ export const externalWriteRequirements: readonly Requirement[] = [
       "`get`, `list` and `resourceCount` show what other clients create, replace and remove: immediately if `reads` is `linearizable`, otherwise eventually.",
     why: "A controller that sees only its own writes works against every other client.",
     fix: "Follow the system's changes. For linearizable reads, get the system's current position before each read and wait for it (a Driver's `sync`).",
+    cost: "basic",
     check: scenarioNeeding("outside", ...repeat(3, writeExternally({ count: 8 }))),
   }),
   externalMust({
@@ -108,6 +112,7 @@ export const externalWriteRequirements: readonly Requirement[] = [
       "A resource that another client changes or recreates gets a revision that it never had. `get`, `list` and watches all show that revision.",
     why: "If the revision stays or repeats, a client can overwrite a change that it never saw.",
     fix: "Use the system's own version, such as a modify index or resourceVersion. A per-resource counter restarts when the resource is recreated.",
+    reliesOn: ["EXT-001", "EXT-004"],
     check: scenarioNeeding(
       "outside",
       watchAll(),
@@ -123,6 +128,7 @@ export const externalWriteRequirements: readonly Requirement[] = [
     why: "A backup that omits other clients' writes loses them.",
     fix: "Build the snapshot from the state that reads show, not from this handle's own writes.",
     handles: 3,
+    reliesOn: ["EXT-001", "EXT-004"],
     check: scenarioNeeding(
       "outside",
       takeSnapshot(),
@@ -201,6 +207,7 @@ export const externalWriteRequirements: readonly Requirement[] = [
     fix: 'In `changes`, check that the history still reaches back to `from`. If it does not, yield a `{ type: "gap" }` event, so that the SDK reloads.',
     appliesTo: allOf(hasHook("compact"), canDisconnect),
     handles: 3,
+    reliesOn: ["DUR-025", "EXT-014"],
     check: throughRelay(
       scenarioNeeding(
         "outside",
@@ -213,10 +220,9 @@ export const externalWriteRequirements: readonly Requirement[] = [
       ),
     ),
   }),
-  {
+  // The profile's own condition is the opposite of this one.
+  mustOf("external")({
     id: "EXT-012",
-    level: "MUST",
-    profile: "external",
     title:
       "With `externalWrites: false`, the reads and watches of an open store show only its own writes, whatever other clients do to the system.",
     why: "If reads show changes that watches do not deliver, callers get two different views of the store.",
@@ -230,5 +236,5 @@ export const externalWriteRequirements: readonly Requirement[] = [
       verifyAll(),
       applyMany(),
     ),
-  },
+  }),
 ];

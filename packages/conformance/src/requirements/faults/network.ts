@@ -1,9 +1,6 @@
 /** Requirements about calls that a network fault hits. */
 
 import { restores, snapshots } from "../../checks/fixtures/snapshot-capabilities.ts";
-import type { CheckContext } from "../../stores/check-context.ts";
-import { isQuickMode } from "../../stores/check-settings.ts";
-import { withOwnStores } from "../../checks/own-stores.ts";
 import {
   type Call,
   catchUp,
@@ -21,6 +18,8 @@ import {
 import { lostReply, lostRequest, receivesData } from "../../checks/sweep/plan.ts";
 import { type LongFault, sweep, sweepSideBySide } from "../../checks/sweep/sweep.ts";
 import type { Disturbance } from "../../checks/sweep/trial.ts";
+import { isQuick } from "../../stores/check-settings.ts";
+import { type Context, withOwnStores } from "../../stores/context.ts";
 import { allOf, type Condition } from "../applicability.ts";
 import { concurrencyMust, concurrencyShould, coreMust, externalMust } from "../chapters.ts";
 import { canDisconnect, declares, hasHook, outlivesHandle } from "../conditions.ts";
@@ -42,6 +41,7 @@ export const networkRequirements: readonly Requirement[] = [
     fix: "Let errors of `load` propagate, including those that end an iteration, and never take an error for a missing object. Close connections and release the lock when opening fails.",
     appliesTo: allOf(canDisconnect, outlivesHandle),
     handles: 6,
+    cost: "slow",
     check: withOwnStores((context) => sweep(context, opensOf(context))),
   }),
   concurrencyMust({
@@ -52,6 +52,8 @@ export const networkRequirements: readonly Requirement[] = [
     fix: "Turn off your client's automatic resending of writes. Throw `unavailable` with the outcome `unknown` once a request may have been sent, also for a commit. Let the server check `expected`, so that a late request cannot replace a newer write.",
     appliesTo: allOf(canDisconnect, outlivesHandle),
     handles: 6,
+    cost: "slow",
+    reliesOn: ["EXT-014"],
     check: withOwnStores((context) => sweep(context, writesOf(context))),
   }),
   // These two run alone, because a transaction that they stall may lock more than its own store.
@@ -64,6 +66,7 @@ export const networkRequirements: readonly Requirement[] = [
     appliesTo: allOf(hasHook("endpoint"), outlivesHandle),
     handles: 16,
     runsAlone: true,
+    reliesOn: ["CONC-014", "EXT-020"],
     check: withOwnStores((context) => sweepSideBySide(context, lateMessages(context))),
   }),
   concurrencyShould({
@@ -85,6 +88,7 @@ export const networkRequirements: readonly Requirement[] = [
     fix: "Let errors of `sync` and `changes` propagate. Advance the position only past records that have arrived whole, and discard buffered bytes with their connection.",
     appliesTo: canFallBehind,
     handles: 6,
+    cost: "slow",
     check: withOwnStores((context) =>
       sweep(context, [catchUp, reconnect, ...otherReadsOf(context)]),
     ),
@@ -92,22 +96,22 @@ export const networkRequirements: readonly Requirement[] = [
 ];
 
 /** Only a hook that both creates and reopens stores must cope with one that is half created. */
-function opensOf({ subject }: CheckContext): readonly Call[] {
-  const hasOneHook = subject?.endpoint !== undefined && subject.open === subject.reopen;
+function opensOf({ subject }: Context): readonly Call[] {
+  const hasOneHook = subject.endpoint !== undefined && subject.open === subject.reopen;
   return hasOneHook ? [open, firstOpen] : [open];
 }
 
-export function writesOf({ capabilities }: CheckContext): readonly Call[] {
+export function writesOf({ capabilities }: Context): readonly Call[] {
   return [replace, create, remove, ...(restores(capabilities) ? [restore] : [])];
 }
 
-export function readsOf({ capabilities, subject }: CheckContext): readonly Call[] {
-  const canRead = subject !== undefined && canFallBehind(capabilities, subject);
+export function readsOf({ capabilities, subject }: Context): readonly Call[] {
+  const canRead = canFallBehind(capabilities, subject);
   return canRead && capabilities.externalWrites ? [catchUp] : [];
 }
 
 /** A get or snapshot that may lag need not ask the server. */
-function otherReadsOf({ capabilities }: CheckContext): readonly Call[] {
+function otherReadsOf({ capabilities }: Context): readonly Call[] {
   const isCurrent = capabilities.reads === "linearizable";
   return [
     ...(isCurrent ? [get] : []),
@@ -119,10 +123,10 @@ function otherReadsOf({ capabilities }: CheckContext): readonly Call[] {
 /** Enough for a transaction that begins, locks, checks, writes, logs and commits. */
 const messagesOfTransaction = 8;
 
-function lateMessages(context: CheckContext): readonly LongFault[] {
+function lateMessages(context: Context): readonly LongFault[] {
   const late = { ending: "hold", meanwhile: "timeout" } as const;
-  if (isQuickMode(context.lives)) {
-    context.note?.("quick mode aborted calls instead of waiting for the client's timeouts");
+  if (isQuick(context.size)) {
+    context.note("quick mode aborted calls instead of waiting for the client's timeouts");
     return [{ ...lostRequest, ...late, meanwhile: "other calls", call: replace, most: 2 }];
   }
   return [...writesOf(context), open, ...readsOf(context)].flatMap((call) => {
@@ -138,7 +142,7 @@ function lateMessages(context: CheckContext): readonly LongFault[] {
   });
 }
 
-function silentWriters({ lives }: CheckContext): readonly LongFault[] {
-  const most = isQuickMode(lives) ? 2 : messagesOfTransaction;
+function silentWriters({ size }: Context): readonly LongFault[] {
+  const most = isQuick(size) ? 2 : messagesOfTransaction;
   return [{ ...lostRequest, ending: "hold", meanwhile: "other handle", call: replace, most }];
 }

@@ -2,16 +2,15 @@
 
 import { rejection } from "../../checks/assertions.ts";
 import { snapshots } from "../../checks/fixtures/snapshot-capabilities.ts";
-import type { CheckContext } from "../../stores/check-context.ts";
-import { isQuickMode } from "../../stores/check-settings.ts";
-import { withOwnStores } from "../../checks/own-stores.ts";
-import { InconclusiveSignal } from "../../stores/skip-signal.ts";
-import { LimitError } from "../../stores/timing/result-timeout.ts";
 import { awaitedLater, wait } from "../../checks/scenarios/pause.ts";
 import { catchUp, repeatsWrites, replace } from "../../checks/sweep/calls.ts";
 import { inLanes } from "../../checks/sweep/lanes.ts";
 import { type Wear, wearOut } from "../../checks/sweep/sweep.ts";
 import type { TrackedStore } from "../../checks/sweep/tracked-store.ts";
+import { isQuick } from "../../stores/check-settings.ts";
+import { type Context, withOwnStores } from "../../stores/context.ts";
+import { ExcusedTimeout } from "../../stores/skip-signal.ts";
+import { LimitError } from "../../stores/timing/result-timeout.ts";
 import { allOf } from "../applicability.ts";
 import { coreMust } from "../chapters.ts";
 import { canDisconnect, hasHook, outlivesHandle } from "../conditions.ts";
@@ -27,6 +26,8 @@ export const faultRecoveryRequirements: readonly Requirement[] = [
     fix: "Return connections and permits in a `finally` block, also if the rollback fails. Reset the count of attempts after a success.",
     appliesTo: allOf(canDisconnect, outlivesHandle),
     handles: 6,
+    cost: "slow",
+    reliesOn: ["CONC-014", "EXT-020"],
     check: withOwnStores((context) => wearOut(context, wearOf(context), assertWorks)),
   }),
   coreMust({
@@ -38,6 +39,7 @@ export const faultRecoveryRequirements: readonly Requirement[] = [
     appliesTo: allOf(hasHook("restart"), outlivesHandle),
     handles: 3,
     runsAlone: true,
+    reliesOn: ["CONC-014", "EXT-020"],
     check: withOwnStores((context) => {
       // A relay would accept the connections that a stopped server refuses.
       const direct = { ...context, openRelayed: () => context.openAnother() };
@@ -50,8 +52,8 @@ export const faultRecoveryRequirements: readonly Requirement[] = [
 const manyRounds = 36;
 const fewRounds = 12;
 
-function wearOf(context: CheckContext): readonly Wear[] {
-  if (isQuickMode(context.lives)) return [{ call: replace, rounds: 3 }];
+function wearOf(context: Context): readonly Wear[] {
+  if (isQuick(context.size)) return [{ call: replace, rounds: 3 }];
   const writes = writesOf(context).filter((call) => !repeatsWrites(call, context.capabilities));
   return [...readsOf(context), ...writes].map((call) => ({
     call,
@@ -84,9 +86,10 @@ async function survivesRestarts(store: TrackedStore): Promise<void> {
 /** A server that is slow to start says nothing about the backend. */
 async function restart(store: TrackedStore): Promise<void> {
   try {
-    await store.within(Promise.resolve(store.instance.restart?.()), "restart() did not settle");
+    await store.within(store.instance.restart(), "restart() did not settle");
   } catch (error) {
-    throw error instanceof LimitError ? new InconclusiveSignal(error.message) : error;
+    if (!(error instanceof LimitError)) throw error;
+    throw new ExcusedTimeout(error.message, "the server was slow to start");
   }
 }
 

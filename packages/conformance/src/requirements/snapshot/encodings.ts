@@ -5,11 +5,11 @@ import { assert, assertBytes, assertEqual } from "../../checks/assertions.ts";
 import { CborEncoder } from "../../checks/fixtures/cbor-encodings.ts";
 import { fixturesOf, type Manifest } from "../../checks/fixtures/fixtures.ts";
 import {
+  acceptsClusterScope,
   formatsOf,
   keepsBytes,
-  acceptsClusterScope,
 } from "../../checks/fixtures/kind-capabilities.ts";
-import type { CheckContext } from "../../stores/check-context.ts";
+import type { Context } from "../../stores/context.ts";
 import { snapshotMust } from "../chapters.ts";
 import { supportsRestore } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
@@ -129,7 +129,7 @@ function chunkedReference({ kind, name, namespace }: ResourceRef): Uint8Array {
   ]);
 }
 
-async function everyEncodingIsRead({ backend, capabilities }: CheckContext): Promise<void> {
+async function everyEncodingIsRead({ backend, capabilities }: Context): Promise<void> {
   const fixtures = fixturesOf(backend);
   const formats = formatsOf(capabilities, fixtures.kind);
   const format =

@@ -10,14 +10,13 @@ import {
 } from "@engenho/sdk";
 import { CborEncoder, concat } from "../../checks/fixtures/cbor-encodings.ts";
 import { Fixtures, fixturesOf, nativeManifest } from "../../checks/fixtures/fixtures.ts";
-import { maxBodyBytesOf, acceptsClusterScope } from "../../checks/fixtures/kind-capabilities.ts";
+import { acceptsClusterScope, maxBodyBytesOf } from "../../checks/fixtures/kind-capabilities.ts";
 import {
   largestTriedBody,
   limitedKinds,
   sizeLimitOf,
 } from "../../checks/fixtures/large-manifests.ts";
 import { snapshotEntry } from "../../checks/fixtures/snapshot-entry.ts";
-import type { CheckContext } from "../../stores/check-context.ts";
 import {
   applyMany,
   forbidResets,
@@ -27,6 +26,7 @@ import {
   scenario,
   watchAll,
 } from "../../checks/scenarios/index.ts";
+import type { Context } from "../../stores/context.ts";
 import { allOf, condition } from "../applicability.ts";
 import { snapshotMust } from "../chapters.ts";
 import { supportsRestore } from "../conditions.ts";
@@ -99,10 +99,7 @@ export const snapshotRejectionRequirements: readonly Requirement[] = [
 const cbor = new CborEncoder();
 
 /** Fails unless every snapshot is rejected without any effect on reads or watches. */
-function assertAllRejected(
-  context: CheckContext,
-  snapshots: readonly InvalidSnapshot[],
-): Promise<void> {
+function assertAllRejected(context: Context, snapshots: readonly InvalidSnapshot[]): Promise<void> {
   return scenario(
     forbidResets(),
     applyMany({ count: 2 }),
@@ -117,7 +114,7 @@ function validEntries(backend: StoreBackend): readonly SnapshotEntry[] {
   return ["valid-1", "valid-2"].map((name) => snapshotEntry(fixtures.manifest({ name })));
 }
 
-async function otherBytesAreRejected(context: CheckContext): Promise<void> {
+async function otherBytesAreRejected(context: Context): Promise<void> {
   const valid = encodeSnapshot(validEntries(context.backend));
   const [entry] = validEntries(context.backend) as [SnapshotEntry];
   const ref = cbor.reference(entry.ref);
@@ -164,7 +161,7 @@ function twice({ kind, name }: ResourceRef): Uint8Array {
   ]);
 }
 
-async function oneBadEntryIsRejected(context: CheckContext): Promise<void> {
+async function oneBadEntryIsRejected(context: Context): Promise<void> {
   const fixtures = fixturesOf(context.backend);
   const offender = snapshotEntry(fixtures.manifest({ name: "offender" }));
   const namesake = snapshotEntry(fixtures.manifest({ name: "offender", namespace: "another" }));
@@ -193,7 +190,7 @@ async function oneBadEntryIsRejected(context: CheckContext): Promise<void> {
   );
 }
 
-async function everyBadEntryIsNamed(context: CheckContext): Promise<void> {
+async function everyBadEntryIsNamed(context: Context): Promise<void> {
   const fixtures = fixturesOf(context.backend);
   const bad = ["first-offender", "second-offender", "third-offender"].map((name) => ({
     ref: fixtures.ref(name),
@@ -209,7 +206,7 @@ async function everyBadEntryIsNamed(context: CheckContext): Promise<void> {
   ]);
 }
 
-async function unknownFormatsAreRejected(context: CheckContext): Promise<void> {
+async function unknownFormatsAreRejected(context: Context): Promise<void> {
   const fixtures = fixturesOf(context.backend);
   const { ref, body } = fixtures.manifest({ name: "offender" });
   const envelope = encodeEnvelope({ ref, format: "x-unknown", payload: body });
@@ -223,7 +220,7 @@ async function unknownFormatsAreRejected(context: CheckContext): Promise<void> {
   ]);
 }
 
-async function hostileBytesAreRejected(context: CheckContext): Promise<void> {
+async function hostileBytesAreRejected(context: Context): Promise<void> {
   const ref = fixturesOf(context.backend).ref("offender");
   const invalid = hostileSnapshots(ref).map(({ what, snapshot }) => ({
     what,
@@ -233,7 +230,7 @@ async function hostileBytesAreRejected(context: CheckContext): Promise<void> {
   await assertAllRejected(context, invalid);
 }
 
-async function largePayloadsAreRejected(context: CheckContext): Promise<void> {
+async function largePayloadsAreRejected(context: Context): Promise<void> {
   const { backend } = context;
   const fixtures = fixturesOf(backend);
   const refs = limitedKinds(backend).map(({ ref }) => ref);

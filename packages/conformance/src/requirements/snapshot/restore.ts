@@ -4,8 +4,6 @@
 
 import { applySamples, assertSamples } from "../../checks/fixtures/apply-manifests.ts";
 import { Fixtures } from "../../checks/fixtures/fixtures.ts";
-import type { CheckContext } from "../../stores/check-context.ts";
-import { isQuickMode } from "../../stores/check-settings.ts";
 import {
   applyAll,
   applyOtherEncodings,
@@ -32,6 +30,8 @@ import {
   writeRandomly,
 } from "../../checks/scenarios/index.ts";
 import { paces } from "../../checks/scenarios/pause.ts";
+import { isQuick } from "../../stores/check-settings.ts";
+import type { Context } from "../../stores/context.ts";
 import { allOf, anyOf, condition } from "../applicability.ts";
 import { snapshotMust } from "../chapters.ts";
 import {
@@ -95,6 +95,7 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
     why: "Callers stream, encrypt and reuse these buffers.",
     fix: "Return a copy from `snapshot`. In `restore`, copy the input before the first `await`.",
     appliesTo: supportsSnapshotAndRestore,
+    reliesOn: ["CORE-047", "CORE-048"],
     check: scenario(
       applyAll(),
       overwriteBuffers(),
@@ -112,6 +113,7 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
     why: "A restore that only changes memory is undone by the next restart.",
     fix: "Persist restored and removed resources in the same way as `apply` and `delete`.",
     appliesTo: allOf(supportsRestore, isDurable),
+    reliesOn: ["CORE-100"],
     check: scenarioNeeding(
       "reopen",
       applyAll(),
@@ -208,6 +210,7 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
     why: "A controller that lists a half-restored store deletes objects that only appear to be unneeded.",
     fix: 'Switch reads to the new state in one step after everything is written, or declare `restore: "resumable"`.',
     appliesTo: allOf(supportsRestore, declares("restore", "atomic")),
+    reliesOn: ["CONC-007"],
     check: scenario(
       applyAll(),
       restoreWhileReading({ count: 20 }),
@@ -221,6 +224,8 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
     why: "Otherwise the restore can discard a write that was acknowledged as coming after it.",
     fix: "Make a restore exclude writes: earlier writes finish first, and later writes wait.",
     appliesTo: supportsRestore,
+    cost: "slow",
+    reliesOn: ["CORE-060", "CORE-040"],
     check: scenario(...paces.flatMap((pace) => repeat(2, writeDuringRestore({ pace })))),
   }),
   snapshotMust({
@@ -234,10 +239,10 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
   }),
 ];
 
-async function samplesTravel(context: CheckContext): Promise<void> {
+async function samplesTravel(context: Context): Promise<void> {
   if (!context.samples.some(({ format }) => context.capabilities.formats.includes(format)))
     context.skip("the subject has no sample in a format of the backend");
-  const samples = await applySamples(context, !isQuickMode(context.lives));
+  const samples = await applySamples(context, !isQuick(context.size));
   const { backend } = await context.openAnother();
   await backend.restore(await context.backend.snapshot());
   await assertSamples(backend, samples, " in the other store");

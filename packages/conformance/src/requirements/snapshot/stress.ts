@@ -45,8 +45,9 @@ export const snapshotStressRequirements: readonly Requirement[] = [
     why: "Paging, batching and caching that work for ten resources often fail beyond a thousand.",
     fix: "Check everything that is split into parts: list pages, restore batches, and the cleanup of the previous state.",
     appliesTo: supportsRestore,
-    isBroad: true,
+    cost: "stress",
     handles: 4,
+    reliesOn: ["CORE-118"],
     check: stressScenarios({
       scripts: [
         [

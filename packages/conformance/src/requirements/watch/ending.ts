@@ -2,10 +2,10 @@
 
 import type { StoreBackend, WatchEvent, WatchOptions } from "@engenho/sdk";
 import { assertEqual, assertRejects, fail } from "../../checks/assertions.ts";
-import { recordWatch, type WatchRecorder } from "../../checks/watch-recorder.ts";
 import { applyNamed } from "../../checks/fixtures/apply-manifests.ts";
 import { fixturesOf } from "../../checks/fixtures/fixtures.ts";
-import type { CheckContext } from "../../stores/check-context.ts";
+import { recordWatch, type WatchRecorder } from "../../checks/watch-recorder.ts";
+import type { Context } from "../../stores/context.ts";
 import { watchMust } from "../chapters.ts";
 import { hasHook } from "../conditions.ts";
 import { failStore } from "../fail-store.ts";
@@ -81,7 +81,7 @@ async function openAndRead(backend: StoreBackend, options?: WatchOptions): Promi
   return recorder;
 }
 
-async function closeEndsTheIteration({ backend }: CheckContext): Promise<void> {
+async function closeEndsTheIteration({ backend }: Context): Promise<void> {
   const waiting = await openAndRead(backend);
   const end = waiting.expectEnd("a pending next() when the watch was closed");
   await waiting.close();
@@ -95,7 +95,7 @@ async function closeEndsTheIteration({ backend }: CheckContext): Promise<void> {
   await unread.expectEnd("a second next() on that watch");
 }
 
-async function abortEndsTheIteration({ backend }: CheckContext): Promise<void> {
+async function abortEndsTheIteration({ backend }: Context): Promise<void> {
   const controller = new AbortController();
   const { signal } = controller;
   // The same signal is reused after its first watch has ended.
@@ -114,7 +114,7 @@ async function abortEndsTheIteration({ backend }: CheckContext): Promise<void> {
   await assertRejects(late, "aborted", "watch with an aborted signal");
 }
 
-async function closingTheBackendEndsEveryWatch({ backend }: CheckContext): Promise<void> {
+async function closingTheBackendEndsEveryWatch({ backend }: Context): Promise<void> {
   await openOverflowed(backend);
   const recorders = [await openAndRead(backend), await openAndRead(backend)];
   const ends = recorders.map((recorder) =>
@@ -130,7 +130,7 @@ async function closingTheBackendEndsEveryWatch({ backend }: CheckContext): Promi
   for (const recorder of recorders) await recorder.expectEnd("next() after the backend was closed");
 }
 
-async function leavingTheLoopClosesTheWatch({ backend }: CheckContext): Promise<void> {
+async function leavingTheLoopClosesTheWatch({ backend }: Context): Promise<void> {
   const { watch } = await open(backend);
   const iterator = watch[Symbol.asyncIterator]();
   const first = await firstOf({ [Symbol.asyncIterator]: () => iterator });
@@ -139,7 +139,7 @@ async function leavingTheLoopClosesTheWatch({ backend }: CheckContext): Promise<
   if (done !== true) fail("the watch still delivers events after its for-await loop was left");
 }
 
-async function subscribersAreCounted({ backend }: CheckContext): Promise<void> {
+async function subscribersAreCounted({ backend }: Context): Promise<void> {
   const before = backend.subscriberCount();
   const count = (expected: number, when: string): void =>
     assertEqual(backend.subscriberCount() - before, expected, `subscriberCount ${when}`);
@@ -160,7 +160,7 @@ async function subscribersAreCounted({ backend }: CheckContext): Promise<void> {
   count(0, "after a for-await loop over the last watch was left");
 }
 
-async function failureRejectsEveryWatch(context: CheckContext): Promise<void> {
+async function failureRejectsEveryWatch(context: Context): Promise<void> {
   const { backend } = context;
   const overflowed = await openOverflowed(backend);
   const waiting = await openAndRead(backend);
@@ -177,7 +177,7 @@ async function failureRejectsEveryWatch(context: CheckContext): Promise<void> {
   assertEqual(backend.subscriberCount(), 0, "subscriberCount of a failed store");
 }
 
-async function returnEndsAWaitingNext({ backend }: CheckContext): Promise<void> {
+async function returnEndsAWaitingNext({ backend }: Context): Promise<void> {
   const before = backend.subscriberCount();
   const waiting = await openAndRead(backend);
   const end = waiting.expectEnd("a pending next() when the iterator's return() was called");

@@ -65,6 +65,7 @@ export const watchLiveRequirements: readonly Requirement[] = [
       "A create, a replace and a delete are delivered as `added`, `modified` and `deleted`, with the write's reference, body and revision.",
     why: "Readers act on the event type. A wrong type makes them create what exists or keep what was deleted.",
     fix: "Derive the type from what was stored before the write. Use the body and revision of the write itself.",
+    cost: "basic",
     check: scenario(forbidResets(), watchAll(), revertAndRecreate(), applyAll()),
   }),
   watchMust({
@@ -144,6 +145,7 @@ export const watchLiveRequirements: readonly Requirement[] = [
       "The bodies that a watch delivers belong to the reader: overwriting one affects neither the store nor other watches.",
     why: "A reader that modifies a body in place would change what every other reader sees.",
     fix: "Copy the body for each event and each watch.",
+    reliesOn: ["CORE-047", "CORE-048"],
     check: scenario(
       applyAll(),
       overwriteBuffers(),
@@ -306,6 +308,7 @@ export const watchLiveRequirements: readonly Requirement[] = [
       "In a durable store, a watch resumed from a cursor issued before a reopen delivers the missed changes, or a `reset` and the current state. It never leaves a gap.",
     why: "Readers outlive restarts of the store, and a silent gap is worse than a reset.",
     fix: "Put an identifier of the current run in every cursor. Unless the change log is persistent, answer other runs' cursors with a reset.",
+    reliesOn: ["CORE-100"],
     check: scenarioNeeding(
       "reopen",
       rewriteOne(),
@@ -352,6 +355,7 @@ export const watchLiveRequirements: readonly Requirement[] = [
     title: "Up to `bufferLimit` events can wait for a reader without causing a `reset`.",
     why: "A briefly slow reader should not have to start over.",
     fix: "Compare with `>`, not `>=`. Do not count bookmarks or the initial state.",
+    cost: "slow",
     check: scenario(
       forbidResets(),
       writeOutsideWatchScope(),

@@ -3,7 +3,6 @@
  * 128, 1,024 and 2,048.
  */
 
-import { isQuickMode } from "../../stores/check-settings.ts";
 import {
   applyAll,
   applyMany,
@@ -39,6 +38,7 @@ import {
   writeRandomly,
   writeWithoutWaiting,
 } from "../../checks/scenarios/index.ts";
+import { isQuick, thoroughSeconds } from "../../stores/check-settings.ts";
 import { watchMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 
@@ -50,9 +50,10 @@ export const watchStressRequirements: readonly Requirement[] = [
     why: "Most watches are idle most of the time, and their readers assume that no events means no changes.",
     fix: "Check idle timeouts and anything that expires with age. After reconnecting, continue from the last position.",
     handles: 4,
+    cost: "sleeping",
     check: (context) => {
-      const isThorough = (context.lives?.seconds ?? 0) >= 120;
-      const seconds = isQuickMode(context.lives) ? 1 : isThorough ? 65 : 5;
+      const isThorough = context.stressSeconds >= thoroughSeconds;
+      const seconds = isQuick(context.size) ? 1 : isThorough ? 65 : 5;
       return scenario(
         applyAll(),
         saveListCursors(),
@@ -68,7 +69,7 @@ export const watchStressRequirements: readonly Requirement[] = [
       "A reader that follows the rules of `WatchEvent` ends up with the state that `list` returns, whatever is written and however slowly it reads.",
     why: "Every user of a watch depends on its copy converging to the store's state.",
     fix: "Repeat the failing scenario with the printed command, and follow the watch named in the failure.",
-    isBroad: true,
+    cost: "stress",
     check: stressScenarios({
       scripts: [
         // The second stall lets the reader take one event, so that a ring buffer wraps around

@@ -29,9 +29,10 @@ export interface PreparedSubject {
  */
 export async function prepareSubject(
   subject: Subject,
-  { seed, timeoutMs, measureSlowness }: CheckSettings,
+  settings: CheckSettings,
 ): Promise<PreparedSubject> {
-  const stores = new OpenStores(subject, seed);
+  const { timeoutMs, measureSlowness } = settings;
+  const stores = new OpenStores(subject, settings);
   try {
     const instance = await settleUnlessIdle(stores.openFresh(), timeoutMs);
     if (instance === timedOut) {

@@ -7,35 +7,25 @@ import {
   decodeSnapshot,
   type Diagnostics,
   formatReference,
-  k8sJson,
-  k8sYaml,
-  type ResourceRef,
 } from "@engenho/sdk";
 import { show } from "../../checks/assertions.ts";
 import { plural } from "../../checks/scenarios/plural.ts";
 import { describeReference } from "../../checks/scenarios/references.ts";
-import type { HistoryEntry } from "../../stores/history/history-entry.ts";
 import {
   CapturedBytes,
   type CapturedEvent,
   type CapturedList,
   type CapturedResource,
 } from "../../stores/history/capture.ts";
+import { isReference, referenceOf, tryReading } from "../../stores/history/entry-reference.ts";
+import type { HistoryEntry } from "../../stores/history/history-entry.ts";
 
 /** For these codes the arguments already show the reason. */
 const routineCodes: ReadonlySet<string> = new Set(["not_found", "conflict", "aborted", "closed"]);
 
 /** The resource that a call or event is about, as the trace names it. */
-export function resourceOf({ name, args, result }: HistoryEntry): string | undefined {
-  const reported = result as { readonly ref?: unknown; readonly resource?: CapturedResource };
-  const candidates = [
-    args[0],
-    name === "apply" ? declaredReference(args[0], args[1]) : undefined,
-    name === "outside.put" ? declaredReference("native", args[0]) : undefined,
-    reported?.ref,
-    reported?.resource?.ref,
-  ];
-  const ref = candidates.find(isReference);
+export function resourceOf(entry: HistoryEntry): string | undefined {
+  const ref = referenceOf(entry);
   return ref === undefined ? undefined : describeReference(ref);
 }
 
@@ -79,13 +69,13 @@ function describeBody(body: CapturedBytes, entry: HistoryEntry): string {
   const resource = resourceOf(entry);
   const size = `${body.length} bytes`;
   if (resource === undefined) return `<${size}: ${show(body.bytes)}>`;
-  const envelope = attempt(() => decodeEnvelope(body.bytes));
+  const envelope = tryReading(() => decodeEnvelope(body.bytes));
   const label = envelope === undefined ? "" : `, envelope of ${envelope.format ?? "no format"}`;
   return `<${resource}, ${size}${label}>`;
 }
 
 function describeSnapshot({ length, bytes }: CapturedBytes): string {
-  const entries = attempt(() => decodeSnapshot(bytes));
+  const entries = tryReading(() => decodeSnapshot(bytes));
   if (entries === undefined) return `<${length} bytes>`;
   const names = entries.slice(0, 4).map(({ ref }) => describeReference(ref));
   return `<${length} bytes, ${counted(entries.length, "resource", names)}>`;
@@ -152,31 +142,11 @@ function showToken(token: string | undefined): string {
 
 function describeAnything(value: unknown): string {
   if (value === undefined) return "undefined";
-  return attempt(() => show(value)) ?? `<${typeof value}>`;
+  return tryReading(() => show(value)) ?? `<${typeof value}>`;
 }
 
 function counted(count: number, noun: string, first: readonly string[]): string {
   const head = plural(count, noun);
   if (first.length === 0) return head;
   return `${head} [${first.join(", ")}${first.length < count ? ", …" : ""}]`;
-}
-
-function declaredReference(format: unknown, body: unknown): ResourceRef | undefined {
-  if (!(body instanceof CapturedBytes)) return undefined;
-  if (format === "native") return attempt(() => decodeEnvelope(body.bytes).ref);
-  return attempt(() => (format === "json" ? k8sJson : k8sYaml).reference(body.bytes));
-}
-
-function isReference(value: unknown): value is ResourceRef {
-  const { kind, name, namespace = "" } = (value ?? {}) as Record<string, unknown>;
-  return [kind, name, namespace].every((field) => typeof field === "string");
-}
-
-/** Bodies may be malformed on purpose, or overwritten by the check. */
-function attempt<T>(read: () => T): T | undefined {
-  try {
-    return read();
-  } catch {
-    return undefined;
-  }
 }

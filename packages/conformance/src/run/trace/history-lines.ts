@@ -1,9 +1,9 @@
 /** Turns the history up to a failure into numbered lines. */
 
 import { BackendError } from "@engenho/sdk";
-import type { HistoryPosition, StoreHistory } from "../../stores/history/call-history.ts";
-import { describeCall, describeResult, resourceOf } from "./describe-entry.ts";
+import { type HistoryPosition, lineage } from "../../stores/history/call-history.ts";
 import type { HistoryEntry } from "../../stores/history/history-entry.ts";
+import { describeCall, describeResult, resourceOf } from "./describe-entry.ts";
 
 /** One entry, or several identical ones in a row. */
 export interface HistoryLine {
@@ -48,10 +48,6 @@ export function historyLines({ time, since = 0, store, suspect }: HistoryPositio
     }
   }
   return lines;
-}
-
-function lineage(store: StoreHistory | undefined): StoreHistory[] {
-  return store === undefined ? [] : [store, ...lineage(store.original)];
 }
 
 /** Numbers the entries, names the handles, and finds which calls overlapped. */

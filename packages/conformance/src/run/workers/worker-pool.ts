@@ -1,24 +1,19 @@
 /** Runs tasks in child processes. */
 
 import { type ChildProcess, fork } from "node:child_process";
-import { randomBytes } from "node:crypto";
 import { fileURLToPath } from "node:url";
-import { CannotRunError } from "../../subject/cannot-run-error.ts";
 import type { CheckSettings } from "../../stores/check-settings.ts";
 import { childNodeOptions } from "../../stores/child-node-options.ts";
 import { settleWithin, timedOut } from "../../stores/timing/deadline.ts";
+import { CannotRunError } from "../../subject/cannot-run-error.ts";
 import { errorLine } from "../../subject/error-line.ts";
+import { loadedFrom, type SubjectSource } from "../../subject/subject-source.ts";
+import type { Subject } from "../../subject/subject.ts";
+import { type Attempt, stoppedAttempt } from "../../verdict/attempt.ts";
 import type { Executor } from "../executor.ts";
-import { notRun, type RequirementOutcome } from "../outcome.ts";
 import type { PreparedSubject } from "../prepare/prepare-subject.ts";
 import { defaultConcurrency } from "../run-suite.ts";
 import type { Task } from "../schedule.ts";
-import type { Subject } from "../../subject/subject.ts";
-import { loadedFrom, type SubjectSource } from "../../subject/subject-source.ts";
-import {
-  directoriesWithPrefix,
-  removeTemporaryDirectory,
-} from "../../stores/leaks/temporary-directories.ts";
 import type { FromWorker, ToWorker } from "./messages.ts";
 
 /** The published package contains JavaScript instead of TypeScript. */
@@ -26,17 +21,14 @@ const workerFile = fileURLToPath(
   new URL(import.meta.url.endsWith(".ts") ? "./worker.ts" : "./worker.js", import.meta.url),
 );
 
-/** How long an idle worker gets to exit, and a subject to clean up after a dead one. */
+/** How long an idle worker gets to exit. */
 const graceMs = 10_000;
 
 interface Worker {
   readonly process: ChildProcess;
-  readonly directoryPrefix: string;
-  /** Receives the outcome of each running task, or undefined if the worker fails. */
-  readonly tasks: Map<number, (outcome: RequirementOutcome | undefined) => void>;
+  /** Receives the attempt of each running task, or undefined if the worker fails. */
+  readonly tasks: Map<number, (attempt: Attempt | undefined) => void>;
   readonly exited: Promise<void>;
-  /** The subject of its latest task, whose stores it may leave behind. */
-  subject?: Subject;
   hasFailed: boolean;
   calls: number;
 }
@@ -47,7 +39,7 @@ export class WorkerPool implements Executor {
   readonly concurrency: number;
   readonly splitsScenarios: boolean = true;
   readonly #names: readonly string[];
-  readonly #seed: number;
+  readonly settings: CheckSettings;
   readonly #workers: readonly Worker[];
   readonly #errors: string[] = [];
   readonly #failure = new AbortController();
@@ -65,13 +57,12 @@ export class WorkerPool implements Executor {
     this.concurrency =
       concurrency ?? processes * Math.max(2, Math.ceil(defaultConcurrency / processes));
     this.#names = subjects.map(({ name }) => name);
-    this.#seed = settings.seed;
+    this.settings = settings;
     const sources = subjects.map((subject) => loadedFrom(subject) as SubjectSource);
     const { measureSlowness: _measureSlowness, ...plain } = settings;
     this.#workers = Array.from({ length: processes }, () => {
       const worker = this.#fork();
-      const { directoryPrefix } = worker;
-      send(worker, { type: "start", sources, settings: plain, directoryPrefix });
+      send(worker, { type: "start", sources, settings: plain });
       return worker;
     });
   }
@@ -83,28 +74,27 @@ export class WorkerPool implements Executor {
 
   async run(
     { subject, backend, capabilities }: PreparedSubject,
-    { requirement, scenario }: Task,
+    { requirement, ...options }: Task,
     signal: AbortSignal,
-  ): Promise<RequirementOutcome> {
+  ): Promise<Attempt> {
     const worker = this.#workers.reduce((a, b) => (b.tasks.size < a.tasks.size ? b : a));
-    if (worker.hasFailed) return notRun(requirement);
+    if (worker.hasFailed) return stoppedAttempt;
     const task = ++this.#lastTask;
-    const outcome = new Promise<RequirementOutcome | undefined>((resolve) => {
+    const attempt = new Promise<Attempt | undefined>((resolve) => {
       worker.tasks.set(task, resolve);
     });
-    worker.subject = subject;
     send(worker, {
       type: "run",
       task,
       subject: this.#names.indexOf(subject.name),
       declared: { backend, capabilities },
       requirement: requirement.id,
-      scenario,
+      options,
     });
     const cancel = (): void => send(worker, { type: "cancel", task });
     signal.addEventListener("abort", cancel);
     try {
-      return (await outcome) ?? notRun(requirement);
+      return (await attempt) ?? stoppedAttempt;
     } finally {
       signal.removeEventListener("abort", cancel);
     }
@@ -119,20 +109,18 @@ export class WorkerPool implements Executor {
     return [...new Set(this.#errors.splice(0))];
   }
 
-  /** Ends the workers and removes any stores that they left. Returns what could not be removed. */
-  async close(): Promise<string[]> {
+  /** Ends the workers. */
+  async close(): Promise<void> {
     this.#isClosing = true;
-    const problems = await Promise.all(
+    await Promise.all(
       this.#workers.map(async (worker) => {
         if (worker.process.connected) worker.process.disconnect();
         if ((await settleWithin(worker.exited, graceMs)) === timedOut) {
           worker.process.kill("SIGKILL");
           await worker.exited;
         }
-        return await this.#removeLeftovers(worker);
       }),
     );
-    return [...new Set(problems.flat())];
   }
 
   #fork(): Worker {
@@ -144,7 +132,6 @@ export class WorkerPool implements Executor {
     const exited = Promise.withResolvers<void>();
     const worker: Worker = {
       process: child,
-      directoryPrefix: `conformance-${randomBytes(4).toString("hex")}-`,
       tasks: new Map(),
       exited: exited.promise,
       hasFailed: false,
@@ -164,8 +151,8 @@ export class WorkerPool implements Executor {
   }
 
   #receive(worker: Worker, message: FromWorker): void {
-    if (message.type === "outcome") {
-      worker.tasks.get(message.task)?.(message.outcome);
+    if (message.type === "attempt") {
+      worker.tasks.get(message.task)?.(message.attempt);
       worker.tasks.delete(message.task);
     } else if (message.type === "calls") {
       worker.calls = message.count;
@@ -183,22 +170,6 @@ export class WorkerPool implements Executor {
     this.#failure.abort(new CannotRunError(reason));
     for (const settle of worker.tasks.values()) settle(undefined);
     worker.tasks.clear();
-  }
-
-  async #removeLeftovers({ directoryPrefix, subject }: Worker): Promise<string[]> {
-    const problems: string[] = [];
-    for (const directory of directoriesWithPrefix(directoryPrefix)) {
-      try {
-        const cleanup = subject?.cleanup?.({ directory, seed: this.#seed, step: () => {} });
-        if ((await settleWithin(Promise.resolve(cleanup), graceMs)) === timedOut) {
-          problems.push("cleanup() timed out");
-        }
-      } catch (error) {
-        problems.push(`cleanup() failed: ${errorLine(error)}`);
-      }
-      await removeTemporaryDirectory(directory);
-    }
-    return problems;
   }
 }
 

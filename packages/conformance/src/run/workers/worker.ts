@@ -3,20 +3,19 @@
 import { requirements } from "../../requirements/index.ts";
 import type { Requirement } from "../../requirements/requirement.ts";
 import type { CheckSettings } from "../../stores/check-settings.ts";
-import { errorLine } from "../../subject/error-line.ts";
-import { inProcessExecutor } from "../executor.ts";
 import { trackHandles } from "../../stores/leaks/handle-tracker.ts";
-import { loadSource } from "../../subject/load-subject.ts";
-import { measureSlowness } from "../../stores/timing/machine.ts";
-import { notRun } from "../outcome.ts";
-import { usableHooks } from "../prepare/prepare-subject.ts";
 import { runOutsideScopes } from "../../stores/leaks/requirement-scope.ts";
 import { captureStrayErrors, strayErrorLine } from "../../stores/leaks/stray-errors.ts";
-import type { Subject } from "../../subject/subject.ts";
-import { leaveDirectoriesToParent } from "../../stores/leaks/temporary-directories.ts";
-import { startWatchdog } from "../../stores/timing/watchdog.ts";
-import type { FromWorker, ToWorker } from "./messages.ts";
 import { callsMade } from "../../stores/timing/last-call.ts";
+import { measureSlowness } from "../../stores/timing/machine.ts";
+import { startWatchdog } from "../../stores/timing/watchdog.ts";
+import { errorLine } from "../../subject/error-line.ts";
+import { loadSource } from "../../subject/load-subject.ts";
+import type { Subject } from "../../subject/subject.ts";
+import { stoppedAttempt } from "../../verdict/attempt.ts";
+import { usableHooks } from "../prepare/prepare-subject.ts";
+import { runAttempt } from "../run-attempt.ts";
+import type { FromWorker, ToWorker } from "./messages.ts";
 
 type Message<Type> = Extract<ToWorker, { readonly type: Type }>;
 
@@ -57,8 +56,7 @@ process.on("disconnect", () => {
 process.stdout.on("error", () => {});
 process.stderr.on("error", () => {});
 
-async function start({ sources, settings, directoryPrefix }: Message<"start">): Promise<Loaded> {
-  leaveDirectoriesToParent(directoryPrefix);
+async function start({ sources, settings }: Message<"start">): Promise<Loaded> {
   startWatchdog(settings.timeoutMs);
   captureStrayErrors((error, scope) => {
     send({ type: "stray-error", line: strayErrorLine(error, scope) });
@@ -71,19 +69,18 @@ async function start({ sources, settings, directoryPrefix }: Message<"start">): 
 }
 
 async function run(message: Message<"run">, signal: AbortSignal): Promise<void> {
-  const { task, scenario } = message;
+  const { task, options } = message;
   const requirement = requirements.find(({ id }) => id === message.requirement) as Requirement;
   const aborted = new Promise<undefined>((resolve) => {
     if (signal.aborted) resolve(undefined);
     signal.addEventListener("abort", () => resolve(undefined));
   });
   const ready = await Promise.race([aborted, loaded.promise]);
-  if (ready === undefined) return send({ type: "outcome", task, outcome: notRun(requirement) });
+  if (ready === undefined) return send({ type: "attempt", task, attempt: stoppedAttempt });
 
   const prepared = { ...message.declared, subject: ready.subjects[message.subject] as Subject };
-  const work = scenario === undefined ? { requirement } : { requirement, scenario };
-  const outcome = await inProcessExecutor(ready.settings, 1).run(prepared, work, signal);
-  send({ type: "outcome", task, outcome });
+  const attempt = await runAttempt(prepared, { ...options, requirement }, ready.settings, signal);
+  send({ type: "attempt", task, attempt });
 }
 
 function refuse(error: unknown): void {

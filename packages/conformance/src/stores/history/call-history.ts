@@ -31,11 +31,17 @@ export class CallHistory {
   /** The number of the running scenario's current step. */
   step = 0;
   readonly judgements: Judgements = new Judgements();
+  /** Reads the counter of the time for which this process was blocked. */
+  readonly blockedMs: () => number;
   #time = 0;
   #lastActive: StoreHistory | undefined;
   readonly #abandoned = { from: Infinity, to: 0 };
   readonly #rejections = new WeakMap<object, StoreHistory>();
   readonly #failures = new WeakMap<object, HistoryPosition>();
+
+  constructor(blockedMs: () => number) {
+    this.blockedMs = blockedMs;
+  }
 
   get position(): HistoryPosition {
     return { time: this.#time, store: this.#lastActive };
@@ -99,6 +105,7 @@ export class CallHistory {
 export class StoreHistory {
   /** The store that this one is a crash image of. */
   readonly original: StoreHistory | undefined;
+  readonly directory: string;
   readonly createdAt: number;
   readonly judge: FaultJudge;
   entries: HistoryEntry[] = [];
@@ -107,7 +114,8 @@ export class StoreHistory {
   readonly #clock: CallHistory;
   #limit = maxEntries;
 
-  constructor(clock: CallHistory, original?: StoreHistory) {
+  constructor(clock: CallHistory, directory: string, original?: StoreHistory) {
+    this.directory = directory;
     this.#clock = clock;
     this.original = original;
     this.judge = new FaultJudge(clock.judgements);
@@ -130,6 +138,8 @@ export class StoreHistory {
       step: this.#clock.step,
       startedAt: this.#clock.tick(this),
       settledAt: undefined,
+      startedMs: performance.now(),
+      blockedBeforeMs: this.#clock.blockedMs(),
       isRejected: false,
       result: undefined,
       aborted: isAborted(args) ? "before" : undefined,
@@ -164,21 +174,25 @@ export class StoreHistory {
   }
 
   /** Runs a call and records how it settles. The caller gets the call's own result or promise. */
-  follow<T>(entry: HistoryEntry, call: () => T): T {
+  follow<T>(entry: HistoryEntry, call: () => T, onSettled?: () => void): T {
+    const end = (result: unknown, isRejected = false): void => {
+      this.settle(entry, result, isRejected);
+      onSettled?.();
+    };
     try {
       const answer = call();
       if (!isThenable(answer)) {
-        this.settle(entry, answer);
+        end(answer);
         return answer;
       }
       if (entry.type === "call") calls.set(answer as object, entry);
       Promise.resolve(answer).then(
-        (result) => this.settle(entry, result),
-        (error: unknown) => this.settle(entry, error, true),
+        (result) => end(result),
+        (error: unknown) => end(error, true),
       );
       return answer;
     } catch (error) {
-      this.settle(entry, error, true);
+      end(error, true);
       throw error;
     }
   }
@@ -236,4 +250,9 @@ function isThenable(value: unknown): boolean {
 function isAborted(args: readonly unknown[]): boolean {
   const options = args.at(-1) as { readonly signal?: AbortSignal } | null | undefined;
   return options?.signal?.aborted === true;
+}
+
+/** A store, followed by those that it is a crash image of. */
+export function lineage(store: StoreHistory | undefined): StoreHistory[] {
+  return store === undefined ? [] : [store, ...lineage(store.original)];
 }

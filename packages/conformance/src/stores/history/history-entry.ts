@@ -12,6 +12,9 @@ export interface HistoryEntry {
   /** Logical time, which advances whenever a call starts or settles. */
   readonly startedAt: number;
   settledAt: number | undefined;
+  /** When it began, by `performance.now` and by the counter of blocked time. */
+  readonly startedMs: number;
+  readonly blockedBeforeMs: number;
   isRejected: boolean;
   result: unknown;
   /** When the call's signal was aborted, if it was before the call settled. */

@@ -1,7 +1,8 @@
 /** The writes that a child process makes before it is killed, as data that can be sent to it. */
 
+import { AssertionError } from "node:assert";
 import type { ResourceFormat, ResourceRef, StoreBackend } from "@engenho/sdk";
-import { assertResolves } from "../../checks/assertions.ts";
+import { errorLine } from "../../subject/error-line.ts";
 import { nextTurn } from "../timing/next-turn.ts";
 
 /** An unconditional apply. */
@@ -54,7 +55,10 @@ export async function runScript(
     for (const call of calls) {
       const done: Promise<unknown> =
         call.verb === "apply" ? backend.apply(call.format, call.body) : backend.delete(call.ref);
-      await assertResolves(done, `${call.verb} by concurrent writer ${client}`);
+      await done.catch((cause: unknown) => {
+        const message = `${call.verb} by concurrent writer ${client} should have resolved, but rejected: ${errorLine(cause)}`;
+        throw Object.assign(new AssertionError({ message }), { cause });
+      });
       onAnswer(client);
       if (++count === acknowledged) ends.push(end());
     }

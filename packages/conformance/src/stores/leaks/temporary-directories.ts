@@ -16,28 +16,9 @@ import { CannotRunError } from "../../subject/cannot-run-error.ts";
 
 const present = new Set<string>();
 
-/** Set in a worker process, whose parent cleans up the directories with this prefix. */
-let workerPrefix: string | undefined;
-
-/**
- * Leaves directories in place when this process exits. If a worker dies, its parent finds them by
- * their prefix and can still call the subject's `cleanup` for each.
- */
-export function leaveDirectoriesToParent(prefix: string): void {
-  workerPrefix = prefix;
-}
-
-/** Lists the directories that a worker process with this prefix left behind. */
-export function directoriesWithPrefix(prefix: string): string[] {
-  const parent = realpathSync(tmpdir());
-  return readdirSync(parent)
-    .filter((name) => name.startsWith(prefix))
-    .map((name) => join(parent, name));
-}
-
 /** Creates an empty directory synchronously and returns its real path. */
 export function makeTemporaryDirectory(): string {
-  return remember(makeInTemporary(workerPrefix ?? "conformance-"));
+  return remember(makeInTemporary("conformance-"));
 }
 
 /** Creates an empty directory whose path is that of another temporary directory plus an ending. */
@@ -47,7 +28,7 @@ export function makeRelatedDirectory(original: string, ending: string): string {
 }
 
 function remember(directory: string): string {
-  if (present.size === 0 && workerPrefix === undefined) process.once("exit", removeAll);
+  if (present.size === 0) process.once("exit", removeAll);
   present.add(directory);
   return directory;
 }
@@ -73,6 +54,11 @@ export async function removeTemporaryDirectory(directory: string): Promise<void>
     // Something may still be writing there. The retries are for ENOTEMPTY and EBUSY.
     await rm(directory, { recursive: true, force: true, maxRetries: 5, retryDelay: 20 });
   }
+  releaseDirectory(directory);
+}
+
+/** Leaves the directory in place when this process exits. */
+export function releaseDirectory(directory: string): void {
   present.delete(directory);
   if (present.size === 0) process.off("exit", removeAll);
 }

@@ -1,63 +1,37 @@
 /** Tracks a backend's pending and settled calls, so that a timeout can be explained. */
 
-import {
-  BackendError,
-  decodeEnvelope,
-  formatReference,
-  k8sJson,
-  k8sYaml,
-  type ResourceRef,
-  type StoreBackend,
-  type ErrorCode,
-} from "@engenho/sdk";
-import { formatDuration } from "./deadline.ts";
+import { BackendError, type ErrorCode, formatReference, type StoreBackend } from "@engenho/sdk";
 import { CallHistory, type StoreHistory } from "../history/call-history.ts";
+import { referenceOf } from "../history/entry-reference.ts";
 import type { HistoryEntry } from "../history/history-entry.ts";
-import { noteLastCall } from "./last-call.ts";
 import { noteProgress } from "../leaks/requirement-scope.ts";
 import { blockedMs } from "./blocked-time.ts";
+import { formatDuration } from "./deadline.ts";
+import { noteLastCall } from "./last-call.ts";
 
-const verbs = [
-  "apply",
-  "get",
-  "list",
-  "delete",
-  "watch",
-  "snapshot",
-  "restore",
-  "live",
-  "close",
-] as const;
-type Verb = (typeof verbs)[number];
+/** The methods whose results count as progress. */
+const verbs = /^(?:apply|get|list|delete|watch|snapshot|restore|live|close)$/;
 
-interface Call {
-  readonly verb: Verb;
-  readonly args: readonly unknown[];
-  readonly since: number;
-}
+/** A call that fails sooner than this was refused; it did not run into a timeout. */
+const shortestTimeoutMs = 1_000;
 
-/** The calls of one requirement. */
+/** A client's timeout becomes `internal` unless the driver translates it. */
+const timeoutCodes: ReadonlySet<ErrorCode> = new Set(["timeout", "unavailable", "internal"]);
+
+/** The timing of the entries in one requirement's history. */
 export class CallLog {
-  readonly #pending = new Set<Call>();
-  readonly #settled = new Map<Verb, { count: number; milliseconds: number }>();
+  readonly #pending = new Set<HistoryEntry>();
+  readonly #settled = new Map<string, { count: number; milliseconds: number }>();
   /** Whether `close` stopped waiting for a write that may still be in flight. */
   hasGivenUp = false;
   /** The errors of calls that the backend itself gave up on after a long wait. */
-  readonly timeouts: Set<BackendError> = new Set();
-
+  readonly timeouts: Set<Error> = new Set();
   /** Errors of calls and opens during most of which this process was blocked, with that time. */
   readonly starved: Map<Error, number> = new Map();
+  readonly history: CallHistory = new CallHistory(blockedMs);
 
-  /** Every call with its arguments and result. */
-  readonly history: CallHistory = new CallHistory();
-
-  /**
-   * Returns a proxy for the backend that records its calls here, and in the history of its store.
-   */
-  observe(
-    backend: StoreBackend,
-    opening?: { readonly store: StoreHistory; readonly entry: HistoryEntry },
-  ): StoreBackend {
+  /** Returns a proxy for the backend that records its calls in the history of its store. */
+  observe(backend: StoreBackend, store: StoreHistory, opening: HistoryEntry): StoreBackend {
     const noted = new Map<unknown, unknown>();
     // Proxy a new object, because a proxy cannot replace the methods of a frozen target.
     return new Proxy(Object.create(backend) as StoreBackend, {
@@ -66,16 +40,16 @@ export class CallLog {
         if (typeof own !== "function") return own;
         const known = noted.get(own);
         if (known !== undefined) return known;
-        const verb = verbs.find((each) => each === key);
+        const name = key === Symbol.asyncDispose ? "asyncDispose" : key;
         const call = (...args: unknown[]): unknown => {
           const invoke = (): unknown => Reflect.apply(own, backend, args);
-          const tracked = verb === undefined ? invoke : () => this.#note(verb, args, invoke);
-          const isPrivateHook = typeof key === "symbol" && key !== Symbol.asyncDispose;
-          if (opening === undefined || isPrivateHook) return tracked();
-          const name = key === Symbol.asyncDispose ? "asyncDispose" : String(key);
-          const { store, entry } = opening;
-          if (verb === "close") store.judge.inspect(backend);
-          return store.follow(store.start("call", name, args, entry), tracked);
+          if (typeof name === "symbol") return invoke();
+          if (name === "close") store.judge.inspect(backend);
+          const entry = store.start("call", name, args, opening);
+          if (!verbs.test(name)) return store.follow(entry, invoke);
+          this.#pending.add(entry);
+          noteLastCall(name);
+          return store.follow(entry, invoke, () => this.#end(entry));
         };
         noted.set(own, call);
         return call;
@@ -91,23 +65,23 @@ export class CallLog {
    */
   pending(leastMs: number): string | undefined {
     const now = performance.now();
-    const calls = [...this.#pending].filter(({ since }) => now - since >= leastMs);
-    const oldest = calls.find(({ verb }) => verb !== "close") ?? calls[0];
+    const calls = [...this.#pending].filter(({ startedMs }) => now - startedMs >= leastMs);
+    const oldest = calls.find(({ name }) => name !== "close") ?? calls[0];
     if (oldest === undefined) return undefined;
-    return `${callText(oldest)} has been pending for ${formatDuration(now - oldest.since)}`;
+    return `${callText(oldest)} has been pending for ${formatDuration(now - oldest.startedMs)}`;
   }
 
-  /** Call it when a call begins, and give the call's result or error to the returned function. */
-  watchForStarvation(): (result: unknown) => void {
-    const started = performance.now();
-    const before = blockedMs();
-    return (result) => {
-      if (!(result instanceof Error)) return;
-      if (BackendError.is(result) && !timeoutCodes.has(result.code)) return;
-      const lostMs = blockedMs() - before;
-      const leastMs = Math.max(shortestTimeoutMs, performance.now() - started) / 2;
-      if (lostMs >= leastMs) this.starved.set(result, lostMs);
-    };
+  /** If a call or open has just rejected, notes whether time may be the reason. */
+  noteRejection({ type, result, startedMs, blockedBeforeMs }: HistoryEntry): void {
+    if (!(result instanceof Error)) return;
+    this.hasGivenUp ||= BackendError.is(result, "closed") && result.outcome === "unknown";
+    if (BackendError.is(result) && !timeoutCodes.has(result.code)) return;
+    const tookMs = performance.now() - startedMs;
+    const lostMs = blockedMs() - blockedBeforeMs;
+    if (lostMs >= Math.max(shortestTimeoutMs, tookMs) / 2) this.starved.set(result, lostMs);
+    // The SDK reports a change stream that stays silent for `feedTimeoutMs` as `unavailable`.
+    const hasCode = BackendError.is(result) && result.code !== "internal";
+    if (type === "call" && hasCode && tookMs >= shortestTimeoutMs) this.timeouts.add(result);
   }
 
   /** Describes the verb that took the most time, such as `700 calls of apply (43 ms each)`. */
@@ -122,69 +96,29 @@ export class CallLog {
    * Whether an older call of another verb is still pending. Such a call is not progress: readers
    * that poll until a hung writer finishes would otherwise prevent the timeout.
    */
-  #hasOvertaken({ verb, since }: Call): boolean {
+  #hasOvertaken({ name, startedAt }: HistoryEntry): boolean {
     for (const other of this.#pending) {
-      if (other.since >= since) return false;
-      if (other.verb !== verb) return true;
+      if (other.startedAt >= startedAt) return false;
+      if (other.name !== name) return true;
     }
     return false;
   }
 
-  #note(verb: Verb, args: readonly unknown[], action: () => unknown): unknown {
-    const call: Call = { verb, args, since: performance.now() };
-    this.#pending.add(call);
-    noteLastCall(verb);
-    const noteStarvation = this.watchForStarvation();
-    const end = (result: unknown): void => {
-      noteStarvation(result);
-      this.hasGivenUp ||= BackendError.is(result, "closed") && result.outcome === "unknown";
-      if (isTimeout(result, call)) this.timeouts.add(result);
-      this.#pending.delete(call);
-      if (!this.#hasOvertaken(call)) noteProgress();
-      const sum = this.#settled.get(verb) ?? { count: 0, milliseconds: 0 };
-      this.#settled.set(verb, sum);
-      sum.count++;
-      sum.milliseconds += performance.now() - call.since;
-    };
-    try {
-      const answer = action();
-      // The caller gets the backend's own promise.
-      Promise.resolve(answer).then(end, end);
-      return answer;
-    } catch (error) {
-      end(error);
-      throw error;
-    }
+  #end(entry: HistoryEntry): void {
+    this.noteRejection(entry);
+    this.#pending.delete(entry);
+    if (!this.#hasOvertaken(entry)) noteProgress();
+    const sum = this.#settled.get(entry.name) ?? { count: 0, milliseconds: 0 };
+    this.#settled.set(entry.name, sum);
+    sum.count++;
+    sum.milliseconds += performance.now() - entry.startedMs;
   }
-}
-
-/** A call that fails sooner than this was refused; it did not run into a timeout. */
-const shortestTimeoutMs = 1_000;
-
-/** A client's timeout becomes `internal` unless the driver translates it. */
-const timeoutCodes: ReadonlySet<ErrorCode> = new Set(["timeout", "unavailable", "internal"]);
-
-/** The SDK reports a change stream that stays silent for `feedTimeoutMs` as `unavailable`. */
-function isTimeout(result: unknown, { since }: Call): result is BackendError {
-  const hasCode = BackendError.is(result, "timeout") || BackendError.is(result, "unavailable");
-  return hasCode && performance.now() - since >= shortestTimeoutMs;
 }
 
 /** Describes a call, such as `apply ConfigMap default/x`. */
-function callText({ verb, args }: Call): string {
-  const [first, second] = args;
-  try {
-    if (verb === "apply") return `apply ${formatReference(declared(first, second as Uint8Array))}`;
-    if (verb === "get" || verb === "delete" || verb === "live")
-      return `${verb} ${formatReference(first as ResourceRef)}`;
-    if (verb === "list" || verb === "watch") return `${verb} of ${String(first)}`;
-  } catch {
-    // The body is deliberately malformed, or the check has overwritten it since.
-  }
-  return verb;
-}
-
-function declared(format: unknown, body: Uint8Array): ResourceRef {
-  if (format === "native") return decodeEnvelope(body).ref;
-  return (format === "json" ? k8sJson : k8sYaml).reference(body);
+function callText(entry: HistoryEntry): string {
+  const { name, args } = entry;
+  if (name === "list" || name === "watch") return `${name} of ${String(args[0])}`;
+  const ref = referenceOf(entry);
+  return ref === undefined ? name : `${name} ${formatReference(ref)}`;
 }

@@ -4,7 +4,7 @@ import { AssertionError } from "node:assert";
 import { formatDuration, settleUnlessIdle, timedOut } from "./deadline.ts";
 import { measureSlowness } from "./machine.ts";
 import { currentScope, noteProgress, runOutsideScopes } from "../leaks/requirement-scope.ts";
-import { InconclusiveSignal } from "../skip-signal.ts";
+import { ExcusedTimeout } from "../skip-signal.ts";
 
 /** A check failed because something that it waited for did not happen in time. */
 export class LimitError extends AssertionError {
@@ -72,10 +72,10 @@ export async function withRecoveryTimeout<T>(
 
 /**
  * Fails the check because a wait of `limitMs` timed out. If the machine is overloaded enough to
- * explain that, the check is inconclusive instead.
+ * explain that, the error says so.
  */
 export function hitLimit(message: string, limitMs: number): never {
   const slowness = (currentScope()?.measureSlowness ?? measureSlowness)(limitMs);
-  if (slowness !== undefined) throw new InconclusiveSignal(`${message}; ${slowness}`);
+  if (slowness !== undefined) throw new ExcusedTimeout(message, slowness);
   throw new LimitError(`${message} (if it is only slow, raise --timeout)`, limitMs);
 }

@@ -1,16 +1,17 @@
 /** Steps that close, crash or fail a store, and check that acknowledged writes survive. */
 
 import { BackendError } from "@engenho/sdk";
+import type { Store } from "../../../stores/context.ts";
+import { nextTurn } from "../../../stores/timing/next-turn.ts";
 import { assertEqual, rejection, violate } from "../../assertions.ts";
-import { assertVerbsReject } from "../../verb-calls.ts";
 import { fixturesOf } from "../../fixtures/fixtures.ts";
 import { restores } from "../../fixtures/snapshot-capabilities.ts";
-import type { Instance } from "../../../stores/check-context.ts";
-import { nextTurn } from "../../../stores/timing/next-turn.ts";
+import { assertVerbsReject } from "../../verb-calls.ts";
+import { enforcing } from "../../violations.ts";
 import { closeAndReopen, continueWithImage, replaceWithNewStore } from "../lifecycle.ts";
 import { needs } from "../needs.ts";
-import { plural } from "../plural.ts";
 import { awaitedLater } from "../pause.ts";
+import { plural } from "../plural.ts";
 import type { Random } from "../random.ts";
 import type { Scenario } from "../scenario.ts";
 import { assertCrashImage } from "../states.ts";
@@ -21,7 +22,6 @@ import { churnWrites } from "./reopening.ts";
 import { applyMany, buildSnapshot, restoreLastSnapshot } from "./snapshots.ts";
 import { openRandomWatch } from "./watches.ts";
 import { applyRandom, deleteRandom, writeRandomly } from "./writes.ts";
-import { enforcing } from "../../violations.ts";
 
 /** Closes and reopens the store, then compares it with the model. */
 export function reopenAndVerify(): Step {
@@ -83,9 +83,9 @@ export function crashDuring({
     scenario.record(
       `${built ? `restore ${built.text}` : `start ${plural(size, "concurrent write")}`}; ${by === "crash" ? "crash" : "lose power"} at ${point} ${index + 1}; open the crash image`,
     );
-    let left: Promise<Instance> | undefined;
+    let left: Promise<Store> | undefined;
     let pointsPassed = 0;
-    const end = (): Promise<Instance> => (left ??= awaitedLater(scenario.instance.left(by)));
+    const end = (): Promise<Store> => (left ??= awaitedLater(scenario.instance.left(by)));
     const reach = (one: string): void =>
       void (one === crashPoint && pointsPassed++ === index && end());
     scenario.steps.listener = () => reach("step");

@@ -11,7 +11,7 @@ import { type Step, step } from "../step.ts";
 export function compactHistory(): Step {
   return step(async (scenario) => {
     scenario.record("discard the system's change history with compact()");
-    await scenario.instance.compact?.();
+    await scenario.instance.compact();
   });
 }
 

@@ -52,7 +52,7 @@ export function disconnectDuringWrites({
       calls.push({ write, call: scenario.issue(write) });
       if (i % 2 === 1) await (size % 3 === 1 ? nextTurn() : pause(random, paces[size % 3]));
     }
-    const reconnect = await scenario.instance.disconnect?.();
+    const reconnect = await scenario.instance.disconnect();
     const theirs = scenario.change(random, { ...place, name: `theirs-${model.log.length}` });
     let reading: ReturnType<typeof rejection>;
     try {
@@ -95,7 +95,7 @@ export function restoreWhileDisconnected({
   return sizedStep(count, async (scenario, random, size) => {
     if (!isShared(scenario)) return scenario.skipStep(needs.sharing);
     if (!restores(scenario.capabilities)) return scenario.skipStep(needs.restore);
-    const reconnect = await scenario.instance.disconnect?.();
+    const reconnect = await scenario.instance.disconnect();
     try {
       scenario.others.push((scenario.backend = await scenario.instance.openAgain()));
       scenario.record(
@@ -130,7 +130,7 @@ export function compactWhileDisconnected({
     );
     await scenario.writeAll(scenario.plan(random, refs, 0));
     await scenario.watches.settle();
-    const reconnect = await scenario.instance.disconnect?.();
+    const reconnect = await scenario.instance.disconnect();
     try {
       await scenario.renewExternalWriter();
       await externalWriteAll(scenario, scenario.plan(random, refs, 0.5));
@@ -139,7 +139,7 @@ export function compactWhileDisconnected({
         scenario,
         scenario.change(random, { ...place, name: "before-compaction" }, 0),
       );
-      await scenario.instance.compact?.();
+      await scenario.instance.compact();
       await externalWrite(
         scenario,
         scenario.change(random, { ...place, name: "after-compaction" }, 0),
@@ -173,7 +173,7 @@ export function compactLastChange({ verb }: { readonly verb: "apply" | "delete" 
     await scenario.watches.settle();
     await whileDisconnected(scenario, async () => {
       await externalWrite(scenario, scenario.change(random, ref, verb === "apply" ? 0 : 1));
-      await scenario.instance.compact?.();
+      await scenario.instance.compact();
     });
     await waitForReconnect(scenario);
     await verifyGet(scenario, ref, scenario.bodies.fullestFormat(ref.kind));
@@ -227,7 +227,7 @@ export function silenceConnections(): Step {
     scenario.record(
       "make the open connections go silent; another client writes; wait for the watches before any call; then cut the connections and list",
     );
-    scenario.instance.recordFault?.("all connections go silent");
+    scenario.instance.recordFault("all connections go silent");
     relay.silence();
     try {
       await createExternally(scenario, random);
@@ -250,7 +250,7 @@ async function createExternally(scenario: Scenario, random: Random): Promise<voi
 
 /** Runs the action while the handle is cut off, if the subject can keep it from reconnecting. */
 async function whileDisconnected(scenario: Scenario, action: () => Promise<void>): Promise<void> {
-  const reconnect = await scenario.instance.disconnect?.();
+  const reconnect = await scenario.instance.disconnect();
   try {
     await scenario.renewExternalWriter();
     await action();

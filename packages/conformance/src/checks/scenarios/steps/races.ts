@@ -20,7 +20,7 @@ import { sizedStep, type Step, step } from "../step.ts";
 import { catchUp, useHandle, verifyGet, verifyList, verifyState } from "../verify.ts";
 import { assertGetAgreesWithList, decide, settleWrite } from "./outcome.ts";
 import { manyRefs } from "./snapshots.ts";
-import { enforcing } from "../../violations.ts";
+import { enforcing, rulingOut } from "../../violations.ts";
 
 /**
  * Writes a few resources without waiting for results. The writes must take effect in call order.
@@ -162,10 +162,14 @@ async function assertOneWinner(
       );
   }
   const verbs = done.map(({ write }) => (write.entry === undefined ? "delete" : "apply"));
+  // Whatever a delete does with its precondition, it cannot make two applies win.
+  const hasTwoApplies = verbs.filter((verb) => verb === "apply").length > 1;
   if (done.length !== 1)
-    violate(
-      "CONC-004",
-      `${what} (CONC-004): exactly one should succeed, but ${done.length} did (${verbs.join(", ")})`,
+    rulingOut(hasTwoApplies ? "CORE-082" : undefined, () =>
+      violate(
+        "CONC-004",
+        `${what} (CONC-004): exactly one should succeed, but ${done.length} did (${verbs.join(", ")})`,
+      ),
     );
   for (const { write, call, by } of done) await scenario.expect(write, call, undefined, by);
   await catchUp(scenario);

@@ -71,6 +71,21 @@ export function revertAndRecreate(): Step {
   });
 }
 
+/** Deletes resources and creates them again: with the body that they had, and with a new one. */
+export function recreateSome(): Step {
+  return step(async (scenario, random) => {
+    scenario.record("delete and recreate some resources, with the same body and with a new one");
+    for (const old of random.some([...scenario.model.entries().values()], 3)) {
+      const { ref } = old;
+      for (const entry of [old, scenario.bodies.fresh(random, ref)]) {
+        await scenario.delete(ref);
+        await scenario.apply(entry);
+        await verifyGet(scenario, ref, scenario.format(random, ref.kind));
+      }
+    }
+  });
+}
+
 /** Applies every resource of the scenario's population. */
 export function applyAll(): Step {
   return setUpStep(async (scenario, random) => {

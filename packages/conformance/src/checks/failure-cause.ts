@@ -3,6 +3,7 @@
 import { AssertionError } from "node:assert";
 import { BackendError, type ErrorCode } from "@engenho/sdk";
 import { causeChain } from "../subject/error-line.ts";
+import { ruledOutBy, violatedBy } from "./violations.ts";
 
 /** These codes report a fault of the backend, whichever call or assertion meets it. */
 const faultCodes: ReadonlySet<ErrorCode> = new Set([
@@ -17,9 +18,18 @@ const faultCodes: ReadonlySet<ErrorCode> = new Set([
 const helperFrame =
   /^ +at (?:async )?(?:fail|violate|enforcing|hitLimit|settleUnlessIdle|with\w+Timeout|assert(?:Equal|Bytes|SameEnvelope|Reference|Details|Rejects|Resolves)?)(?:\$?\d+)? /;
 
-/** Whether a failure is due to such a fault, and not to a wrong answer. */
-export function isFault(error: unknown): boolean {
-  return causeChain(error).some((each) => BackendError.is(each) && faultCodes.has(each.code));
+/** The requirement that a wrong answer violates. Such a fault is no answer. */
+export function violationOf(error: unknown): string | undefined {
+  const isFault = causeChain(error).some(
+    (each) => BackendError.is(each) && faultCodes.has(each.code),
+  );
+  return isFault ? undefined : violatedBy(error);
+}
+
+/** Whether two errors violate the same requirement, or else come from the same place. */
+export function hasSameCause(one: unknown, other: unknown): boolean {
+  if (ruledOutBy(one) !== ruledOutBy(other)) return false;
+  return (violationOf(one) ?? originOf(one)) === (violationOf(other) ?? originOf(other));
 }
 
 /** The code and place of the innermost error, such as `internal of get at driver.ts:12:5`. */

@@ -1,0 +1,114 @@
+/** Calls a requirement's check with its context. */
+
+import { samplesOf } from "../checks/fixtures/apply-manifests.ts";
+import type { CheckContext } from "../stores/check-context.ts";
+import type { CheckSettings } from "../stores/check-settings.ts";
+import { completeContext } from "../stores/complete-context.ts";
+import type { Check, Context, Store } from "../stores/context.ts";
+import type { OpenStores } from "../stores/open-stores.ts";
+import {
+  ExcusedTimeout,
+  isSkip,
+  NotApplicableSignal,
+  skipIn,
+  SkipSignal,
+} from "../stores/skip-signal.ts";
+import type { CallLog } from "../stores/timing/call-log.ts";
+import type { Attempt } from "../verdict/attempt.ts";
+import { grantedHandles, handleLimit } from "./admission.ts";
+import { errorFinding, type Finding } from "./findings.ts";
+import type { PreparedSubject } from "./prepare/prepare-subject.ts";
+import type { Task } from "./schedule.ts";
+
+/** What a check has reported so far. */
+export interface CheckRecord {
+  readonly findings: Finding[];
+  readonly notes: Set<string>;
+  readonly calls: CallLog;
+  leftOut?: Attempt["leftOut"];
+  /** A check that timed out keeps running, and then only complains about its closed stores. */
+  isOver: boolean;
+}
+
+/** Never rejects: whatever the check throws goes into the record. */
+export async function runCheck(
+  prepared: PreparedSubject,
+  { requirement, part, continues = false }: Task,
+  settings: CheckSettings,
+  stores: OpenStores,
+  record: CheckRecord,
+): Promise<void> {
+  const { subject, capabilities } = prepared;
+  const recordError = (error: unknown): void => {
+    if (record.isOver) return;
+    const skip = skipIn(error);
+    if (skip === undefined || skip instanceof ExcusedTimeout) {
+      record.findings.push(errorFinding(error, record.calls, settings.measureSlowness));
+    } else if (record.leftOut?.why !== "no-hook") {
+      const why = skip instanceof NotApplicableSignal ? "not-applicable" : "no-hook";
+      record.leftOut = { why, reason: skip.message };
+    }
+  };
+  // Recorded before it is thrown, so that a check which catches the signal cannot pass.
+  const leaveOut = (signal: SkipSignal): never => {
+    recordError(signal);
+    throw signal;
+  };
+  let first: Store | undefined;
+  const store = (): Store => {
+    if (first === undefined) throw new Error("a check with its own stores has no first store");
+    return first;
+  };
+  try {
+    const context: CheckContext & Pick<Context, "runCase"> = {
+      get backend() {
+        return store().backend;
+      },
+      reopen: () => store().reopen(),
+      openAnew: () => store().openAnew(),
+      openAgain: () => store().openAgain(),
+      crash: () => store().crash(),
+      cutPower: () => store().cutPower(),
+      left: (by, onStep) => store().left(by, onStep),
+      killed: (script) => store().killed(script),
+      outside: () => store().outside(),
+      disconnect: () => store().disconnect(),
+      compact: () => store().compact(),
+      restart: () => store().restart(),
+      rollBackTo: (image, clearsFirst) => store().rollBackTo(image, clearsFirst),
+      recordFault: (description) => store().recordFault(description),
+      fail: () => store().fail(),
+      damage: (way, ref) => store().damage(way, ref),
+      outdate: () => store().outdate(),
+      discard: () => store().discard(),
+      capabilities,
+      samples: samplesOf(prepared),
+      seed: settings.seed,
+      full: settings.full,
+      lives: { ...settings.lives, scenario: part },
+      handles: grantedHandles(requirement, handleLimit(subject, settings.maxHandles)),
+      subject,
+      hasSteps: subject.steps === true,
+      openAnother: (onStep) => stores.openFresh(onStep),
+      openRelayed: (onStep) => stores.openRelayed(onStep),
+      prepareRelayed: () => stores.prepareRelayed(),
+      openRelated: () => stores.openRelated(),
+      openMissing: () => stores.openMissing(),
+      skip: (reason) => leaveOut(new SkipSignal(reason)),
+      notApplicable: (reason) => leaveOut(new NotApplicableSignal(reason)),
+      note: (text) => void record.notes.add(text),
+      runCase: (action) =>
+        action().catch((error: unknown) => {
+          if (!continues || record.isOver || isSkip(error)) throw error;
+          recordError(error);
+        }),
+    };
+    const { hasOwnStores }: Check = requirement.check;
+    if (!hasOwnStores) first = await stores.openFresh();
+    // Checks copy their context, which reads every enumerable member.
+    Object.defineProperty(context, "backend", { enumerable: !hasOwnStores });
+    await requirement.check(completeContext(context));
+  } catch (error) {
+    recordError(error);
+  }
+}

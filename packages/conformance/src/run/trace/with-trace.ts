@@ -1,0 +1,25 @@
+/** Adds the calls that led to a problem: an excerpt for the report, and all for the details. */
+
+import type { OpenStores } from "../../stores/open-stores.ts";
+import type { Problem } from "../../verdict/attempt.ts";
+import type { Finding } from "../findings.ts";
+import { excerpt } from "./excerpt.ts";
+import { historyLines } from "./history-lines.ts";
+
+export function withTrace(finding: Finding, stores: OpenStores): Problem {
+  const { at, isTimeLimit: _isTimeLimit, ...facts } = finding;
+  const problem = { ...facts, message: stores.withoutPaths(facts.message) };
+  const lines = at === undefined ? [] : historyLines(at);
+  // A store that was only opened has nothing to show.
+  if (lines.every(({ entry, outcome }) => entry.name === "open" && outcome === "resolved"))
+    return problem;
+  const calls = excerpt(lines, facts.message);
+  const trace = {
+    ...facts.trace,
+    callCount: lines.reduce((sum, { count }) => sum + count, 0),
+    calls: calls.map((call) => ({ ...call, text: stores.withoutPaths(call.text) })),
+  };
+  if (calls.length >= lines.length) return { ...problem, trace };
+  const details = [facts.details ?? [], "All calls:", lines.map(({ text }) => text)].flat();
+  return { ...problem, trace, details: details.join("\n") };
+}

@@ -1,0 +1,44 @@
+/** What the suite's own checks get: a `CheckContext` in which no member is missing. */
+
+import type { CheckContext, Instance, StepListener } from "./check-context.ts";
+import type { RunSize } from "./check-settings.ts";
+
+/** One open store. */
+export interface Store extends Required<Instance> {
+  left(by: "crash" | "cutPower", onStep?: StepListener): Promise<Store>;
+  /** Gives up the store of a failed case, and its crash images. It neither rejects nor hangs. */
+  abandon(): Promise<void>;
+}
+
+export interface Context extends Required<CheckContext> {
+  /** How many scenarios, steps and faults to try. `full` also raises the counts of random cases. */
+  readonly size: RunSize;
+  /** The time budget of a stress requirement, or 0 if it has none. */
+  readonly stressSeconds: number;
+  /** The only one of the check's `parts` to run. */
+  readonly part: number | undefined;
+  /** The only scenario and steps to run, as a failure printed them. */
+  readonly replay: string | undefined;
+  openAnother(onStep?: StepListener): Promise<Store>;
+  openRelayed(onStep?: StepListener): Promise<Store>;
+  prepareRelayed(): Promise<Store>;
+  /**
+   * Runs a case that has stores of its own. If a failure may turn out to be a known one, this
+   * records it and resolves, so that the other cases can find other bugs.
+   */
+  runCase(action: () => Promise<void>): Promise<void>;
+}
+
+/** The function that tests a requirement, with what the runner must know about it. */
+export interface Check {
+  (context: Context): Promise<void>;
+  /** Set if it never uses the context's first store, which the runner then does not open. */
+  readonly hasOwnStores?: true;
+  /** The number of its independent parts. The runner may call it once for each `context.part`. */
+  readonly parts?: number;
+}
+
+/** Declares that a check opens every store that it uses. */
+export function withOwnStores(check: Check): Check {
+  return Object.assign(check, { hasOwnStores: true } as const);
+}

@@ -1,0 +1,79 @@
+/** A known failure hides no other bug, and does not depend on which check ends first. */
+
+import { setTimeout as sleep } from "node:timers/promises";
+import { createInMemoryBackend, type StoreBackend, wrapBackend } from "@engenho/sdk";
+import { expect, test } from "vitest";
+import { violate } from "../src/checks/assertions.ts";
+import { stressScenarios } from "../src/checks/scenarios/index.ts";
+import { sizedStep, step } from "../src/checks/scenarios/step.ts";
+import { requirements, type Subject, wrapSubject } from "../src/index.ts";
+import { oneLineBugs } from "./support/one-line-bugs.ts";
+import { fakeSubject, requirement, runAll, runOne } from "./support/fake-backend.ts";
+import { runCommand } from "./support/run-command.ts";
+
+const subject = fakeSubject({ open: () => createInMemoryBackend() });
+const known = requirement("T-1", () => violate("T-1", "the known bug"));
+const knownFailures = { "T-1": "accepted" };
+
+test.each([
+  ["T-1", "known-failure"],
+  ["T-9", "failed"],
+])("after a known failure, a scenario that violates %s makes the check %s", async (id, status) => {
+  const scripts = ["T-1", id].map((each) => [step(async () => violate(each, "wrong"))]);
+  const stress = requirement("T-2", stressScenarios({ scripts, stepPool: [] }));
+  const report = await runAll([known, stress], subject, { knownFailures });
+  expect(report.requirements[1]).toMatchObject({ status, violates: id });
+});
+
+test("--bail waits for the check that shows a failure to be known", async () => {
+  const suite = [
+    known,
+    requirement("T-2", () => violate("T-3", "wrong")),
+    requirement("T-3", () => sleep(100).then(() => violate("T-1", "wrong"))),
+  ];
+  const report = await runAll(suite, subject, { knownFailures, bail: true });
+  expect(report.requirements.map(({ status }) => status)).toEqual(suite.map(() => "known-failure"));
+});
+
+test("shrinking does not turn one bug into another", async () => {
+  const failing = sizedStep(8, async (_scenario, _random, size) =>
+    violate(size > 2 ? "T-8" : "T-9", `wrong at ${size}`),
+  );
+  const report = await runOne(stressScenarios({ scripts: [[failing]], stepPool: [] }), subject);
+  expect(report).toMatchObject({ violates: "T-8", message: "wrong at 3" });
+});
+
+test("the summary names the ids to accept, and --known-flaky accepts a pass too", async () => {
+  const args = ["test/fixtures/ignores-revision.ts", "--filter", "/CORE-0(01|50|82)/"];
+  const { stdout } = await runCommand([...args, "--timeout", "45"]);
+  expect(stdout).toContain("add: --known-failure CORE-082\n");
+  expect(stdout).toContain("revision.ts --timeout 45 --filter");
+  expect(await runCommand([...args, "--known-flaky", "CORE-001,CORE-082"])).toMatchObject({
+    status: 0,
+    stdout: expect.stringMatching(/cut short by known failures.*CORE-082/),
+  });
+});
+
+/** Skips the precondition of an apply while another with the same revision is in flight. */
+function withRace(inner: StoreBackend): StoreBackend {
+  const checked = new Set<string | undefined>();
+  return wrapBackend(inner, {
+    apply(format, body, options) {
+      const revision = options?.ifRevision;
+      if (revision !== "absent" && checked.has(revision)) return inner.apply(format, body);
+      checked.add(revision);
+      return inner.apply(format, body, options).finally(() => checked.delete(revision));
+    },
+  });
+}
+
+test.each([
+  ["covers its own races", (inner: StoreBackend) => inner, false],
+  ["does not cover a race between applies", withRace, true],
+])("a known bug of delete %s", async (_, wrap, fails) => {
+  const report = await runAll(requirements, wrapSubject(oneLineBugs["CORE-082"] as Subject, wrap), {
+    ids: ["CORE-054", "CORE-082", "CONC-004"],
+    knownFailures: { "CORE-082": "accepted" },
+  });
+  expect(report.requirements.some(({ status }) => status === "failed")).toBe(fails);
+});
