@@ -65,6 +65,7 @@ describe("bodies", () => {
     ["a: [", "application/yaml", 400],
     ["k8s\0\u000a\u00ff", "application/vnd.kubernetes.protobuf", 400],
     ["a=b", "application/x-www-form-urlencoded", 415],
+    ["{}", "application/json-patch+json", 415],
     ["x".repeat(4 * 1024 * 1024), "application/json", 413],
   ])("%# is refused", async (body, type, status) => {
     expect((await post(body, type))[0]).toBe(status);

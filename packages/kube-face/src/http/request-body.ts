@@ -41,11 +41,9 @@ export function unsupportedMediaType(accepted: Iterable<string>): ApiError {
 export async function readBody(request: ApiRequest): Promise<Json> {
   const bytes = await request.bytes();
   if (bytes.length === 0) return {};
-  const type = contentType(request);
-  const parse = objectParsers.get(type) ?? patchParsers.get(type);
-  if (parse === undefined) {
-    throw unsupportedMediaType((request.method === "PATCH" ? patchParsers : objectParsers).keys());
-  }
+  const parsers = request.method === "PATCH" ? patchParsers : objectParsers;
+  const parse = parsers.get(contentType(request));
+  if (parse === undefined) throw unsupportedMediaType(parsers.keys());
   try {
     const body = parse(bytes);
     checkValue(body);

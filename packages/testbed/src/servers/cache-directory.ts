@@ -11,7 +11,7 @@ import { mustRun } from "./run-program.ts";
 /** `ENGENHO_TESTBED_CACHE`, or else `engenho-testbed` in the user's cache directory. */
 export function cacheDirectory(environment: NodeJS.ProcessEnv): string {
   const { ENGENHO_TESTBED_CACHE: own, XDG_CACHE_HOME: caches } = environment;
-  return own ?? join(caches ?? join(homedir(), ".cache"), "engenho-testbed");
+  return own || join(caches || join(homedir(), ".cache"), "engenho-testbed");
 }
 
 /**

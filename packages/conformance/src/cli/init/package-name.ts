@@ -1,22 +1,12 @@
 /** Validates a new package's name, and derives its scheme and identifiers. */
 
 import { isBuiltin } from "node:module";
-import { UsageError } from "@engenho/sdk/internal";
+import { builtInPackages, UsageError } from "@engenho/sdk/internal";
 
 /** The commands find a plugin by itself if its package is named with this prefix and the scheme. */
 export const pluginPrefix: string = "engenho-backend-";
 
-const builtInSchemes = new Set([
-  "dir",
-  "memory",
-  "etcd",
-  "etcds",
-  "kube",
-  "nomad",
-  "systemd",
-  "http",
-  "https",
-]);
+const builtInSchemes = new Set([...builtInPackages.keys(), "http", "https"]);
 
 /** Turns `redis`, `engenho-backend-redis` or `@acme/redis` into the scheme `redis`. */
 export function schemeFor(name: string): string {
