@@ -9,6 +9,7 @@ import { type Change, sizeOf } from "./object-codec.ts";
 import { newId, prepareRecord, roomIn, type StoredRecord } from "./records.ts";
 import type { Replica } from "./replica.ts";
 import type { Requests } from "./requests.ts";
+import { removeFromEmptyLog } from "./strays.ts";
 import { Turns } from "./turns.ts";
 
 /** What a write does to a state. */
@@ -35,12 +36,6 @@ export interface CommitterParts {
 
 /** Writers take turns after the second loss, so this is reached only if the system misbehaves. */
 const maxLosses = 64;
-
-/**
- * After this long without a commit, a writer checks that the log is still the one that it read. A
- * commit on top of another history would make the store corrupt.
- */
-const trustedMs = 5_000;
 
 /** Plans a put or remove of one resource. */
 export function planChange(change: Change, expected: Expected): Planner {
@@ -99,8 +94,7 @@ export class Committer {
   async #commitSome(): Promise<void> {
     const { replica, clock, onCommitted } = this.#parts;
     const id = newId();
-    if (replica.hasFailed || replica.quietMs > trustedMs) await replica.verify();
-    if (replica.hasFailed) await replica.catchUp();
+    if (replica.hasFailed) await replica.refresh();
     for (let losses = 0; losses < maxLosses; losses++) {
       await this.#turns.wait();
       const began = clock.now();
@@ -178,6 +172,8 @@ export class Committer {
     try {
       await (isCreated ? replica.confirm(commit) : replica.catchUp());
     } catch (cause) {
+      if (replica.state.position === 0 && commit.position > 1)
+        await removeFromEmptyLog(requests, key).catch(() => {});
       const { code, reason, retryable } = BackendError.from(cause);
       throw new BackendError(code, reason, { retryable, outcome: "unknown", cause });
     }

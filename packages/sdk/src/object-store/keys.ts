@@ -99,6 +99,15 @@ export class Listing {
     }
   }
 
+  /** The end of the log, if these commits are stray. They count once the log has reached them. */
+  endWithout(strays: readonly number[]): number {
+    if (strays.length === 0) return this.last;
+    const commit = this.numbered.findLast((one) => one.isCommit && !strays.includes(one.position));
+    let end = Math.max(commit?.position ?? 0, this.checkpoint?.position ?? 0);
+    while (strays.includes(end + 1)) end++;
+    return end;
+  }
+
   /** Whether the log has, or once had, a commit at this position. */
   reaches(position: number): boolean {
     if (position === 0 || position <= (this.checkpoint?.position ?? 0)) return true;

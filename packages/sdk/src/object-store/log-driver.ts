@@ -18,6 +18,7 @@ import { referenceKey } from "../reference/index.ts";
 import { Checkpoints } from "./checkpoints.ts";
 import { Committer, planChange, type Planner } from "./committer.ts";
 import { openFormat } from "./format.ts";
+import { commitKey } from "./keys.ts";
 import type { ObjectStore } from "./object-store.ts";
 import { headerBytes } from "./records.ts";
 import { Replica } from "./replica.ts";
@@ -139,7 +140,12 @@ export class LogDriver implements Driver {
   }
 
   diagnostics(): Readonly<Record<string, unknown>> {
-    return this.#checkpoints.diagnostics();
+    const diagnostics = this.#checkpoints.diagnostics();
+    const { strays, state } = this.#replica;
+    const stray = strays.find((position) => position > state.position);
+    if (stray === undefined) return diagnostics;
+    const warning = `${commitKey(stray)} is ignored, because ${commitKey(state.position + 1)} is missing: unless the store was restored from a backup, put that object back before the next write`;
+    return { ...diagnostics, warnings: [warning, diagnostics["warnings"] ?? []].flat() };
   }
 
   async close(): Promise<void> {

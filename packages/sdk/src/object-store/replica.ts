@@ -11,9 +11,10 @@ import {
   type WaitingKey,
 } from "./keys.ts";
 import { LogState } from "./log-state.ts";
-import { corruptObject, decodeObject, type StoredObject } from "./object-codec.ts";
+import { decodeObject, type StoredObject } from "./object-codec.ts";
 import { inParallel, readRecord, type StoredRecord } from "./records.ts";
 import type { Requests } from "./requests.ts";
+import { idOfStray, straysAfter } from "./strays.ts";
 
 /** Learns of every change to a replica's state. */
 export interface ReplicaObserver {
@@ -53,6 +54,9 @@ const maxRestarts = 16;
  * them again. So a commit counts only if a list, made after the commit was read or written, shows
  * no checkpoint that allows its removal. A clean-up creates its checkpoint before it removes
  * anything, and only a newer checkpoint replaces it, so that list cannot miss it.
+ *
+ * A bucket may also be put back to an earlier state and refilled, which no list shows. So the
+ * state's last commit is read again too, before another is applied on top of it.
  */
 export class Replica {
   state: LogState = new LogState();
@@ -60,6 +64,8 @@ export class Replica {
   waiting: readonly WaitingKey[] = [];
   /** Whether the last catch-up failed. The state may then be far behind, or stand before a hole. */
   hasFailed = false;
+  /** The positions of the stray commits that lie beyond the end of the log. */
+  strays: readonly number[] = [];
   readonly #requests: Requests;
   readonly #observer: ReplicaObserver | undefined;
   /** Whether no reader has seen the state yet, so that it may skip to the newest checkpoint. */
@@ -94,26 +100,36 @@ export class Replica {
    */
   async verify(): Promise<void> {
     const { state } = this;
-    const { position, id } = state;
-    if (position === 0) return;
-    // After a purge, only the checkpoint is left.
-    if (this.#checkpoint?.floor === position && this.#checkpoint.position === position) {
-      if ((await this.#readHead(this.#checkpoint.key))?.history.at(-1) === id) return;
-    }
-    const commit = await this.#readHead(commitKey(position));
-    if (commit?.id === id) return;
-    const { checkpoint, floor } = new Listing(await this.#requests.list(prefixOf(position)));
-    let stored = floor < position ? commit?.id : undefined;
-    if (checkpoint?.position === position)
-      stored = (await this.#readHead(checkpoint.key))?.history.at(-1);
+    if (await this.#isStored()) return;
     await this.#alone(async () => {
-      if (stored !== undefined && stored !== id && this.state === state) this.#startAgain();
+      if (this.state === state) this.#startAgain();
       await this.#follow(undefined);
     });
   }
 
-  /** Reads a record without its parts. Damage is left to the readers that need the record. */
-  async #readHead(key: string): Promise<StoredObject | undefined> {
+  /** Whether the log has the state's last commit. Damage is left to the readers that need it. */
+  async #isStored(): Promise<boolean> {
+    const { position, id } = this.state;
+    const previous = this.state.idAt(position - 1);
+    if (position === 0) return true;
+    const idIn = async (checkpoint: CheckpointKey): Promise<string | undefined> => {
+      const head = await this.#readHead(checkpoint.key);
+      const index = position - checkpoint.position - 1;
+      return typeof head === "string" ? undefined : head.history.at(index);
+    };
+    // After a purge, only the checkpoint is left.
+    if (this.#checkpoint?.floor === position && (await idIn(this.#checkpoint)) === id) return true;
+    const commit = await this.#readHead(commitKey(position));
+    if (commit === "damaged") return true;
+    if (commit !== "missing" && (commit.id === id || idOfStray(previous, commit.id) === id))
+      return true;
+    const { checkpoint, floor } = await this.#list(position);
+    if (checkpoint === undefined || (commit !== "missing" && floor < position)) return false;
+    return ((await idIn(checkpoint)) ?? id) === id;
+  }
+
+  /** Reads a record without its parts. */
+  async #readHead(key: string): Promise<StoredObject | "missing" | "damaged"> {
     const bytes = await this.#requests.get(key).catch((error: unknown) => {
       this.hasFailed = true;
       throw error;
@@ -121,9 +137,9 @@ export class Replica {
     this.#verifyAt =
       this.#requests.now() + Math.max(verifyMs, (bytes?.length ?? 0) / verifiedBytesPerMs);
     try {
-      return bytes && decodeObject(key, bytes);
+      return bytes === undefined ? "missing" : decodeObject(key, bytes);
     } catch (error) {
-      if (BackendError.is(error, "corrupt")) return undefined;
+      if (BackendError.is(error, "corrupt")) return "damaged";
       throw error;
     }
   }
@@ -154,15 +170,30 @@ export class Replica {
     let target: number | undefined;
     let unreadable: string | undefined;
     for (let restarts = 0; restarts < maxRestarts;) {
-      const listing = await this.#list(created);
+      const [first] = fetched.commits;
+      // A fresh state has only just been read.
+      const isSure = !first || (this.#isFresh && first.history.at(-1) === this.state.id);
+      const [listing, isStored] = await Promise.all([
+        this.#list(this.state.position),
+        isSure || this.#isStored(),
+      ]);
+      this.#takeNoteOf(listing);
       const checkpoint = this.#neededCheckpoint(listing, fetched);
-      if (!listing.reaches(this.state.position) || (!checkpoint && !this.#apply(fetched))) {
+      if (!listing.reaches(this.state.position) || !isStored) {
         this.#startAgain();
         [fetched, target] = [nothing, undefined];
         restarts++;
         continue;
       }
-      target ??= listing.last;
+      if (!checkpoint && this.#apply(fetched.commits) && fetched.damage !== undefined) {
+        const strays = await straysAfter(this.#requests, listing, this.state.position);
+        const key = commitKey(this.state.position + 1);
+        // A writer may have filled the gap since it was read. Only a second failure is damage.
+        if (strays === undefined && key === unreadable) throw fetched.damage;
+        [this.strays, target, unreadable] = [strays ?? [], undefined, key];
+        restarts++;
+      }
+      target ??= listing.endWithout(this.strays);
       if (checkpoint !== undefined) {
         restarts++;
         fetched = nothing;
@@ -182,17 +213,16 @@ export class Replica {
   }
 
   /** Lists from the state's own position on, which shows whether the log still contains it. */
-  async #list(created: StoredRecord | undefined): Promise<Listing> {
-    const { position } = this.state;
+  async #list(position: number): Promise<Listing> {
     const list = async (): Promise<Listing> =>
       new Listing(await this.#requests.list(prefixOf(position)));
-    let listing = await list();
+    const listing = await list();
     // Some servers assemble a page in steps, and can miss an object that is replaced meanwhile.
-    if (!listing.reaches(position)) listing = await list();
-    // After a rollback, this handle's commit lies beyond the end of the log, and would leave a
-    // hole.
-    if (!listing.reaches(position) && listing.last === created?.position && listing.last > position)
-      await this.#requests.remove([commitKey(created.position)]);
+    return listing.reaches(position) ? listing : list();
+  }
+
+  #takeNoteOf(listing: Listing): void {
+    const { position } = this.state;
     if (!listing.hasFormat) {
       // Whatever is stored here next is another history.
       if (position > 0) this.#startAgain();
@@ -202,7 +232,7 @@ export class Replica {
     if (position === 0) this.#observer?.listedAll(listing);
     this.#checkpoint = listing.checkpoint;
     this.waiting = listing.waiting;
-    return listing;
+    this.strays = this.strays.filter((one) => one > position && listing.reaches(one));
   }
 
   /** Returns the newest checkpoint if the state cannot, or need not, get there commit by commit. */
@@ -215,23 +245,34 @@ export class Replica {
     return floor > position || coversDamage || isStarting ? checkpoint : undefined;
   }
 
-  /** Returns false if a commit belongs to another history than the state. */
-  #apply({ commits, damage }: Fetched): boolean {
-    for (const commit of commits) {
-      if (commit.history.at(-1) !== this.state.id) {
-        if (!this.#isFresh) return false;
-        this.state = new LogState();
-        throw corruptObject(
-          commitKey(commit.position),
-          "does not follow from the commit before it",
-        );
-      }
+  /**
+   * Returns false if it stops before a commit that does not follow. Whether that one is stray
+   * shows only when the commit before it has been read again.
+   */
+  #apply(commits: readonly StoredRecord[]): boolean {
+    for (const stored of commits) {
+      const follows = stored.history.at(-1) === this.state.id;
+      if (!follows && stored !== commits[0]) return false;
+      const commit = follows ? stored : this.#inPlaceOfStray(stored);
       const changes = this.state.apply(commit);
       this.#changedAt = this.#requests.now();
       this.#observer?.applied(commit, changes);
     }
-    if (damage !== undefined) throw damage;
     return true;
+  }
+
+  /** @throws BackendError `corrupt` if it follows a stray one, which was thus acknowledged. */
+  #inPlaceOfStray(stray: StoredRecord): StoredRecord {
+    const { position, id } = this.state;
+    if (idOfStray(this.state.idAt(position - 1), stray.history.at(-1) ?? "") !== id)
+      return { ...stray, id: idOfStray(id, stray.id), changes: [] };
+    const key = commitKey(position);
+    const advice = `put back the right ${commitKey(position - 1)}, or to give up their writes, move ${key} and all later commits out of the store`;
+    this.#startAgain();
+    throw new BackendError(
+      "corrupt",
+      `the object ${key} does not follow from the commit before it: ${advice}`,
+    );
   }
 
   /** Returns false if the checkpoint cannot be read, unless this is the last try. */
@@ -249,6 +290,7 @@ export class Replica {
 
   #startAgain(): void {
     this.state = new LogState();
+    this.strays = [];
     this.#isFresh = true;
     this.#observer?.rolledBack();
   }

@@ -75,7 +75,7 @@ describe("opening", () => {
   });
 });
 
-test("a write costs two requests, a read one, and an idle minute sixty-six", async () => {
+test("a write costs three requests, a read one, and an idle minute sixty-six", async () => {
   const clock = new ManualClock();
   await using store = await bucket.open(undefined, { clock, pollMs: 1_000 });
   const requestsOf = async (action: Promise<unknown>): Promise<string[]> => {
@@ -84,7 +84,8 @@ test("a write costs two requests, a read one, and an idle minute sixty-six", asy
     await settle();
     return bucket.requests.map(({ method }) => method);
   };
-  expect(await requestsOf(store.apply("native", body("a")))).toEqual(["create", "list"]);
+  await store.apply("native", body("first"));
+  expect(await requestsOf(store.apply("native", body("a")))).toEqual(["create", "list", "get"]);
   expect(await requestsOf(store.get(ref("a"), "native"))).toEqual(["list"]);
   await using _ = await store.watch("Job", undefined, "native");
   const idle = await requestsOf(clock.move(60_000));
@@ -247,7 +248,7 @@ describe.each(["commit", "checkpoint", "part"])("a damaged %s", (type) => {
 test("an open handle neither reads nor writes past a missing commit", async () => {
   await using behind = await bucket.open();
   await using store = await bucket.open();
-  await commit(store, 3);
+  await commit(store, 4);
   bucket.objects.delete("0000000000000002.commit");
   expect((await failure(namesIn(behind))).code).toBe("corrupt");
   expect((await failure(behind.apply("native", body("a")))).code).toBe("corrupt");
@@ -311,7 +312,7 @@ describe("after the bucket is restored from a backup", () => {
     expect(await namesIn(store)).toEqual(["busy", "kept"]);
   });
 
-  test("a write leaves no hole in the log", async () => {
+  test("a write beyond the end of the log is ignored", async () => {
     await using store = await bucket.open();
     await rollBack(store);
     expect((await failure(store.apply("native", body("new")))).code).toBe("unavailable");
