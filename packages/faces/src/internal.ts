@@ -4,6 +4,13 @@
  */
 
 export { assemble, type Assembly } from "./mix/assemble.ts";
-export { findMisplaced, type Misplaced, misplacedError, type Survey } from "./mix/misplaced.ts";
+export {
+  findMisplaced,
+  type Misplaced,
+  misplacedError,
+  type Survey,
+  withCopies,
+} from "./mix/misplaced.ts";
 export { checkMoves, moveMisplaced, unreadableError } from "./mix/move.ts";
+export { contentOf } from "./mix/part-content.ts";
 export { RecordSlot, withoutRecord } from "./mix/record-slot.ts";

@@ -3,7 +3,7 @@
 import { Face } from "@engenho/faces";
 import type { StoreBackend } from "@engenho/sdk";
 import { at } from "../files/read-input.ts";
-import { MixOpener } from "../mix/open-mix.ts";
+import { openMix } from "../mix/open-mix.ts";
 import { Parts } from "../mix/parts.ts";
 import { asSingleStore } from "../mix/single-store.ts";
 import type { OpenMode, OpenPurpose } from "../stores/open-options.ts";
@@ -47,9 +47,12 @@ async function openParts(
   // No part is created until the others have shown that it is new.
   const writableMode = mode === "create" && !isMix ? "create" : "existing";
   await parts.open(mode === "read" || mode === "preview" ? "read" : writableMode);
-  const { memberships, absence, slot } = parts.of(otherwise);
+  const part = parts.of(otherwise);
+  if (!isMix) await part.read();
   // A single store with a record was a mix until the file lost its routes.
-  if (isMix || memberships.length > 0) return new MixOpener(parts, mode, purpose).open();
-  if (absence !== undefined && mode !== "preview") throw absence;
-  return asSingleStore(otherwise, slot.part, purpose);
+  if (isMix || part.record !== undefined) return openMix(parts, mode, purpose);
+  if (part.absence !== undefined && mode !== "preview") throw part.absence;
+  // Only a store at its own address becomes a copy of the part that it is filled from.
+  const { restore: _, ...withoutRestore } = purpose;
+  return asSingleStore(part, withoutRestore, true);
 }

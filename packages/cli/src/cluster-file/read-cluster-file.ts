@@ -1,7 +1,7 @@
 /** Reads and validates a cluster file without opening any store. */
 
 import { createHash } from "node:crypto";
-import { existsSync, statSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { hostname } from "node:os";
 import { dirname, isAbsolute, join, resolve } from "node:path";
 import { type FaceDeclaration, faces } from "@engenho/faces";
@@ -42,8 +42,10 @@ export interface FacePlan {
   readonly address: string;
   /** A hash of the host, the file's path and the face's name. */
   readonly writer: string;
-  /** When the file was last saved, in Unix milliseconds. */
-  readonly modifiedAt: number;
+  /** A hash of the values and comments in `store`, without passwords. */
+  readonly digest: string;
+  /** Resolves an address as if the file named it. */
+  readonly locate: (address: string) => Promise<StoreLocation>;
   readonly store: Placed<StorePlan>;
   /** Whether `serve` refuses a missing or empty store. */
   readonly mustExist: boolean;
@@ -180,12 +182,12 @@ class FaceReader {
     if (manifests !== undefined && listening.standby?.boolean() === true)
       throw manifests.error(`cannot be given to a standby, because ${writesBehindFace}`);
     const { place } = Object.values(listening)[0] ?? face;
-    const writer = JSON.stringify([hostname(), resolve(this.#file), name.text()]);
     return {
       declaration: declarers[served](name.text()),
       address: isOnly ? this.#file : `${this.#file}#${name.text()}`,
-      writer: createHash("sha256").update(writer).digest("hex").slice(0, 16),
-      modifiedAt: statSync(this.#file).mtimeMs,
+      writer: hashOf([hostname(), resolve(this.#file), name.text()]),
+      digest: hashOf(store.words().map(redactAddress)),
+      locate: async (address) => (await this.#plugins.resolve(address, this.#base)).location,
       store: { place: store.place, value: await this.#store(store, face) },
       mustExist: mustExist?.boolean() ?? false,
       manifests:
@@ -314,6 +316,10 @@ class FaceReader {
     if (owner !== face) throw setting.error(`is already used by the face at ${owner.place}`);
     this.#owners.set(key, face);
   }
+}
+
+function hashOf(texts: readonly string[]): string {
+  return createHash("sha256").update(JSON.stringify(texts)).digest("hex").slice(0, 16);
 }
 
 /** Rewrites a directory's address so that it does not depend on the cluster file's place. */

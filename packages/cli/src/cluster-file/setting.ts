@@ -5,6 +5,7 @@ import { findPasteMistake } from "../files/paste-mistakes.ts";
 
 interface Source extends Settings {
   readonly file: string;
+  readonly lines: readonly string[];
 }
 
 export class Setting {
@@ -54,6 +55,21 @@ export class Setting {
     if (typeof value !== "string") throw this.error("must be a single value");
     if (value === "") throw this.error("is empty");
     return value;
+  }
+
+  /**
+   * Its keys and values, and the words of its comments. Indentation, quotes and line ends are left
+   * out, because a checkout or a template may change them.
+   */
+  words(): readonly string[] {
+    const [first = "", ...later] = this.#source.lines.slice(this.#line - 1);
+    const depth = first.search(/[^\s-]/);
+    const end = later.findIndex((line) => /^\s*[^\s#]/.test(line) && line.search(/\S/) <= depth);
+    const inner = later.slice(0, end === -1 ? undefined : end);
+    const comments = [first, ...inner.filter((line) => line.search(/\S/) > depth)].flatMap(
+      (line) => /\s(#.*)/.exec(line.trimEnd())?.[1]?.split(/\s+/) ?? [],
+    );
+    return [...wordsOf(this.#node), ...comments];
   }
 
   /** Accepts the words that Kubernetes' YAML reads as booleans. */
@@ -114,6 +130,13 @@ export class Setting {
   }
 }
 
+function wordsOf(node: ManifestValue): readonly string[] {
+  if (Array.isArray(node)) return node.flatMap(wordsOf);
+  if (!(node instanceof Map)) return typeof node === "string" ? [node] : [];
+  const keys: string[] = [...node.keys()];
+  return keys.sort().flatMap((key) => [key, ...wordsOf(node.get(key))]);
+}
+
 function invalid(place: string, problem: string): BackendError {
   return new BackendError("invalid_manifest", `${place}: ${problem}`);
 }
@@ -123,7 +146,7 @@ function readSource(file: string, text: string): Source {
   const mistake = findPasteMistake(text);
   if (mistake !== undefined) throw new BackendError("invalid_manifest", `${file}:${mistake}`);
   try {
-    return { ...readSettings(Buffer.from(text)), file };
+    return { ...readSettings(Buffer.from(text)), file, lines };
   } catch (error) {
     if (!BackendError.is(error)) throw error;
     const [, line = "1", problem = error.reason] =

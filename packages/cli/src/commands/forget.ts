@@ -1,34 +1,44 @@
-/** `engenho forget`: changes a mix's records, so that the mix opens as it is now. */
+/** `engenho forget`: accepts the problems for which a mix is refused, and records it as it is. */
 
 import { BackendError, redactAddress } from "@engenho/sdk";
 import { isClusterFile, readOneFace } from "../cluster-file/read-cluster-file.ts";
-import { type Command, exactly, UsageError } from "../command.ts";
-import { identify, isOutdated, substituteOf } from "../mix/identify.ts";
+import { type Command, UsageError } from "../command.ts";
+import { Coordinator } from "../mix/coordinator.ts";
 import { Parts } from "../mix/parts.ts";
-import { writeLayout } from "../mix/write-records.ts";
+import { describeProblems, lossOf } from "../mix/refusals.ts";
+import type { Decision } from "../mix/rules/decide.ts";
+import { argumentFor, findProblems, type Problem } from "../mix/rules/problems.ts";
 import { withLockAdvice } from "../stores/open-reader.ts";
 import { visible } from "../terminal/visible.ts";
 
 export const forget: Command = {
   name: "forget",
-  usage: "cluster.yaml PART",
-  help: "let a mix go on without the resources of a lost part",
+  usage: "cluster.yaml [PART...]",
+  help: "let a mix that is refused go on, and accept the loss that its error names",
   options: {
-    restore: {
-      type: "boolean",
-      help: "instead of PART: accept what an unfinished restore has left",
-    },
+    restore: { type: "boolean", help: "accept what an unfinished restore has left" },
+    routes: { type: "boolean", help: "go back to this file's routes, which another has replaced" },
   },
-  async run(values, options, terminal) {
-    const names = options["restore"] === true ? ["cluster.yaml"] : ["cluster.yaml", "PART"];
-    const [address = "", part] = exactly(values, ...names);
+  async run([address = "", ...stores], options, terminal) {
+    const flags = ["restore", "routes"].filter((name) => options[name] === true);
+    const args = [...stores.map(redactAddress), ...flags.map((name) => `--${name}`)];
+    if (address === "" || args.length === 0)
+      throw new UsageError("expected cluster.yaml, and a PART, --restore or --routes");
     if (!isClusterFile(address)) throw new UsageError(`${address} is not a cluster file`);
+    const report = (line: string): void => terminal.log(visible(line));
     const parts = new Parts(await readOneFace(address, terminal));
     try {
       await parts.open("existing");
-      const forgetting =
-        part === undefined ? forgetRestore(parts) : forgetPart(parts, redactAddress(part));
-      terminal.log(visible(await forgetting));
+      let accepted: readonly Problem[] | undefined;
+      const decision = await new Coordinator(parts, "create", { report }).run({
+        action: "write",
+        forget: args,
+        // A second attempt may find that the first has already solved some problems.
+        check: (first) => void (accepted ??= args.flatMap((one) => problemsNamed(one, first))),
+      });
+      if (decision.answer === "refuse") report(describeRest(parts, decision, args));
+      else
+        for (const one of accepted ?? []) report(`forgot ${argumentFor(one)}: this ${lossOf(one)}`);
     } catch (error) {
       throw withLockAdvice(error, "stop the server first");
     } finally {
@@ -37,36 +47,27 @@ export const forget: Command = {
   },
 };
 
-async function forgetRestore(parts: Parts): Promise<string> {
-  const identity = identify(parts);
-  const { layout, found } = identity;
-  if (layout?.unfinished !== "restore")
-    throw new BackendError("not_found", `${parts.face.address} has no unfinished restore`);
-  await writeLayout(parts, identity, { ...layout, unfinished: null }, found);
-  return "forgot the unfinished restore";
+/** @throws BackendError `not_found` if the argument accepts nothing. */
+function problemsNamed(argument: string, decision: Decision): readonly Problem[] {
+  // An edit, such as the advised `misplaced: move`, has already made the file a new one.
+  if (argument === "--routes" && decision.changesRoutes) return [{ code: "outdated" }];
+  const problems = findProblems(decision, false);
+  const isNamed = (problem: Problem): boolean => argumentFor(problem) === argument;
+  // Sharing a part with another file is a problem only for moves and restores.
+  for (const some of [problems, findProblems(decision, true)])
+    if (some.some(isNamed)) return some.filter(isNamed);
+  const mistakes: Readonly<Record<string, string>> = {
+    "--restore": "the mix has no unfinished restore",
+    "--routes": "the mix already has this file's routes",
+  };
+  const names = [...new Set(problems.flatMap((one) => argumentFor(one) ?? []))].join(" or ");
+  const mistake = mistakes[argument] ?? `${argument} is not a lost part`;
+  const fix = names === "" ? "there is nothing to forget" : `name ${names}`;
+  throw new BackendError("not_found", `${mistake}: ${fix}`);
 }
 
-async function forgetPart(parts: Parts, address: string): Promise<string> {
-  const identity = identify(parts);
-  const { mix, layout, found, lost } = identity;
-  const forgotten = lost.find((one) => one.address === address);
-  if (layout !== undefined && forgotten !== undefined) {
-    const remaining = layout.parts.filter((one) => one !== forgotten);
-    await writeLayout(parts, identity, { ...layout, parts: remaining }, found);
-    const copy = substituteOf(parts, identity, forgotten);
-    if (copy?.membershipIn(mix)?.layout) {
-      await copy.setMemberships(copy.membershipsBesides(mix));
-      return `the old copy ${copy.address} now takes the place of ${address}`;
-    }
-    return `forgot ${address}; a garbage collector will delete the objects that only its resources owned`;
-  }
-  const part = parts.all.find((one) => one.address === address);
-  if (part && (isOutdated(part, identity) || part.membershipsBesides(mix).length > 0)) {
-    const own = part.membershipIn(mix);
-    await part.setMemberships(own !== undefined && found.has(part) ? [own] : []);
-    return `forgot the earlier use of ${address}; its resources now belong to this mix`;
-  }
-  const names = lost.map((one) => one.address).join(" or ");
-  const fix = names === "" ? "the mix has all its parts" : `name ${names}`;
-  throw new BackendError("not_found", `${address} is not a lost part: ${fix}`);
+function describeRest(parts: Parts, decision: Decision, args: readonly string[]): string {
+  const hasCommand = decision.problems.some((one) => argumentFor(one) !== undefined);
+  const again = hasCommand ? "" : ", then repeat this command";
+  return `noted ${args.join(" ")}, but the mix is still refused: ${describeProblems(parts, decision)}${again}`;
 }

@@ -25,6 +25,7 @@ import {
   textOption,
   UsageError,
 } from "../command.ts";
+import { checkPorts } from "../server/check-ports.ts";
 import { controllerHint, storedWorkloadKind } from "../server/controller-hint.ts";
 import { etcdOptions, etcdSettingsOf } from "../etcd/etcd-settings.ts";
 import { announceEtcdFace, prepareEtcdFace } from "../etcd/serve-etcd.ts";
@@ -124,6 +125,7 @@ export const serve: Command = {
       throw new UsageError(`--${flag} cannot be used with a cluster file: set it in the file`);
     const plans = await readClusterFile(address, terminal);
     const services = await Promise.all(plans.map((plan) => faceService(plan, terminal)));
+    await checkPorts(plans);
     return start(services, [], terminal);
   },
 };

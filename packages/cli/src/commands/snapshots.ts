@@ -1,10 +1,9 @@
 /** `engenho snapshot`, `restore` and `copy`: commands that read or replace a whole store. */
 
 import { withoutRecord } from "@engenho/faces/internal";
-import { BackendError, decodeEnvelope, decodeSnapshot, encodeSnapshot } from "@engenho/sdk";
-import { mixRecordKind, skippedKindsOf, withSkippedKinds } from "@engenho/sdk/internal";
-import { isClusterFile } from "../cluster-file/read-cluster-file.ts";
-import { copyRecord } from "../mix/single-store.ts";
+import { BackendError, decodeSnapshot, encodeSnapshot } from "@engenho/sdk";
+import { skippedKindsOf, withSkippedKinds } from "@engenho/sdk/internal";
+import { recordOfPart } from "../mix/part-snapshot.ts";
 import { type Command, exactly, type Options, type Terminal, UsageError } from "../command.ts";
 import { openReader, withLockAdvice } from "../stores/open-reader.ts";
 import { openFor, warnOfDrift } from "../stores/open-store.ts";
@@ -131,10 +130,10 @@ async function fill(
 ): Promise<void> {
   const isDryRun = options["dry-run"] === true;
   const canReplace = options["replace"] === true;
-  const recordEntry = whole.entries.find(({ ref }) => ref.kind === mixRecordKind);
-  const record = recordEntry && decodeEnvelope(recordEntry.envelope).payload;
+  const record = recordOfPart(whole.entries);
   const entries = withoutRecord(whole.entries);
-  const source = record ? { ...whole, entries, bytes: encodeSnapshot(entries) } : whole;
+  const hasRecord = entries.length < whole.entries.length;
+  const source = hasRecord ? { ...whole, entries, bytes: encodeSnapshot(entries) } : whole;
   const content = (count: number): string => `${address} already has ${counted(count, "resource")}`;
   const isReplacing = canReplace || isDryRun;
   const checkCount = (count: number): void => {
@@ -157,7 +156,6 @@ async function fill(
       terminal.log(`${content(count)}, so the real run requires --replace`);
   } else {
     await runRestore(store, address, source, terminal);
-    if (record && !isClusterFile(address)) await copyRecord(record, store);
     const diagnostics = store.diagnostics();
     for (const line of new Set([
       ...unitLines(diagnostics, "drift"),

@@ -1,15 +1,25 @@
 /** The command's own reasons to refuse a move, and its summary of one. */
 
-import { setTimeout as sleep } from "node:timers/promises";
-import { type Misplaced, type Survey, unreadableError } from "@engenho/faces/internal";
-import { formatReference } from "@engenho/sdk";
-import { forgetCommand, type Identity, refuse } from "./identify.ts";
-import type { Part } from "./part.ts";
-import { expendableKinds, type Parts } from "./parts.ts";
-import { busyMessage, hasRecordedRoutes } from "./write-records.ts";
+import {
+  checkMoves,
+  type Misplaced,
+  misplacedError,
+  type Survey,
+  unreadableError,
+} from "@engenho/faces/internal";
+import { formatReference, type StoreBackend, systemClock } from "@engenho/sdk";
+import { checkRoutes } from "../cluster-file/check-routes.ts";
+import type { OpenPurpose } from "../stores/open-options.ts";
+import { areUnchanged, type Seen } from "./part.ts";
+import type { Parts } from "./parts.ts";
+import { refuse } from "./refusals.ts";
+import type { Match } from "./rules/compare.ts";
+import type { Decision } from "./rules/decide.ts";
+import { expendableKinds } from "./rules/layout.ts";
 
-/** A move that makes no progress for this long is taken to be interrupted. */
+/** A move or restore that makes no progress for this long is taken over. */
 const stalledMs = 3_000;
+const pollMs = 250;
 
 /** One line for each kind and pair of parts, such as `Secret: moved 2 from ./rest to ./secrets`. */
 export function summaryOf(
@@ -22,74 +32,86 @@ export function summaryOf(
   });
 }
 
-export function sourcesOf(parts: Parts, { misplaced }: Survey): readonly Part[] {
-  return parts.all.filter(({ store }) => misplaced.some(({ from }) => from === store));
-}
-
-/** A warning, or a reason not to move or restore, if another cluster file uses one of the parts. */
-export function sharingProblem(parts: Parts, { mix }: Identity): string | undefined {
-  const part = parts.all.find((one) => one.membershipsBesides(mix).length > 0);
-  if (part === undefined) return undefined;
-  return `another cluster file also uses ${part.address}, so moves and restores are refused: give that file a copy of its own, and then run ${forgetCommand(parts, part.address)}`;
-}
-
-/** @throws BackendError `conflict` if the move could lose resources or take another store's. */
-export function checkMoveIsSafe(parts: Parts, identity: Identity, survey: Survey): void {
-  const { layout } = identity;
-  const { misplaced, unreadable } = survey;
+/**
+ * The advice to move comes last, so that it is given only for a move that is safe.
+ *
+ * @throws BackendError if the move could lose resources, or the decision does not allow it.
+ */
+export async function checkMove(
+  parts: Parts,
+  { layout, matches, changesRoutes, problems }: Decision,
+  survey: Survey,
+  { manifests = [], onPreview, isRestore }: OpenPurpose & { readonly isRestore: boolean },
+): Promise<void> {
+  const assembly = parts.assemble();
+  const matchOf = ({ name }: StoreBackend): Match | undefined =>
+    matches.find(({ store }) => store?.address === name);
+  const isRefilled = (store: StoreBackend): boolean => isRestore && !!matchOf(store)?.fault;
+  const misplaced = survey.misplaced.filter(({ from }) => !isRefilled(from));
+  if (misplaced.length > 0) {
+    for (const line of summaryOf(misplaced, "would move")) onPreview?.(line);
+    const kinds = [...new Set(misplaced.map(({ ref }) => ref.kind))];
+    const [mistake] = await checkRoutes(parts.face, assembly.store, manifests, kinds);
+    if (mistake !== undefined) refuse(`resources would move, but a route is wrong: ${mistake}`);
+  }
   // The survey only guesses the kinds of a damaged part, and so may have missed what must move.
-  if (layout?.unfinished === "move" || (layout && !hasRecordedRoutes(parts, identity)))
-    for (const [part, problem] of unreadable)
+  if (!isRestore && (layout?.unfinished === "move" || changesRoutes))
+    for (const [part, problem] of survey.unreadable)
       if (part.capabilities.snapshot !== "none") throw unreadableError(part, problem);
-  if (misplaced.length === 0) return;
+  refuseMoveToMemory(parts, misplaced);
+  if (layout === undefined) refuseExchange(parts, misplaced);
+  // No client has been answered since the records were marked, so the source is never the older.
+  const isMarked = isRestore || Boolean(layout?.unfinished);
+  const overwrites = ({ from, to }: Misplaced): boolean =>
+    isMarked && matchOf(from) !== undefined && matchOf(to) !== undefined;
+  await checkMoves(assembly, { ...survey, misplaced }, overwrites);
+  if (problems.some(({ code }) => code === "misplaced")) {
+    const unasked = misplaced.filter(({ from }) => !assembly.retired.includes(from));
+    const advice = 'preview the move with engenho doctor, and set misplaced: "move" to run it';
+    throw misplacedError(unasked, advice);
+  }
+  if (problems.some(({ code }) => code === "unmoved") && misplaced.length > 0)
+    throw misplacedError(misplaced, "this command moves nothing: run engenho serve first");
+}
 
-  const sharing = sharingProblem(parts, identity);
-  if (sharing !== undefined) refuse(sharing);
-  const volatile = new Set(parts.all.filter((one) => one.isVolatile).map(({ store }) => store));
+export function refuseMoveToMemory({ all }: Parts, misplaced: readonly Misplaced[]): void {
+  const volatile = new Set(all.filter((one) => one.isVolatile).map(({ store }) => store));
   const doomed = misplaced.find(
     ({ ref, from, to }) =>
       volatile.has(to) && !volatile.has(from) && !expendableKinds.has(ref.kind),
   );
-  if (doomed !== undefined) {
-    const { ref, from, to } = doomed;
-    refuse(
-      `${formatReference(ref)} would move from ${from.name} to ${to.name}, which is not durable: put a route to a durable store before that one`,
-    );
-  }
-  for (const part of parts.routed) {
-    const leaving = misplaced.find(({ from, to }) => from === part.store && to !== from);
-    if (leaving === undefined || !isForeign(parts, identity, part, misplaced)) continue;
-    refuse(
-      `${part.address} holds ${formatReference(leaving.ref)} and is not known as a part, so it may be another store: use an empty one, or to take all its resources, first list it under retired instead`,
-    );
-  }
-}
-
-/**
- * Shared parts have no lock. With two movers, the slower one could write a resource again after the
- * faster one has finished and a client has deleted it.
- */
-export async function refuseRunningMove({ all }: Parts, { layout }: Identity): Promise<void> {
-  if (layout?.unfinished !== "move" || !all.some(({ isShared }) => isShared)) return;
-  const counts = (): string => all.map(({ store }) => store.resourceCount()).join();
-  const before = counts();
-  await sleep(stalledMs);
-  if (counts() !== before) refuse(busyMessage);
-}
-
-function isForeign(
-  parts: Parts,
-  { mix, layout, found }: Identity,
-  part: Part,
-  misplaced: readonly Misplaced[],
-): boolean {
-  if (part.isVolatile) return false;
-  if (layout !== undefined) return !found.has(part) && !part.membershipIn(mix)?.layout;
-  // Without records, the only sign is that it would exchange resources with `otherwise`.
-  const otherwise = parts.of(parts.plan.otherwise).store;
-  return (
-    part.store !== otherwise &&
-    misplaced.some(({ from, to }) => from === otherwise && to === part.store) &&
-    misplaced.some(({ from, to }) => from === part.store && to === otherwise)
+  if (doomed === undefined) return;
+  const { ref, from, to } = doomed;
+  refuse(
+    `${formatReference(ref)} would move from ${from.name} to ${to.name}, which is not durable: put a route to a durable store before that one`,
   );
+}
+
+/** Without records, the only sign of another's store is that resources would move both ways. */
+function refuseExchange(parts: Parts, misplaced: readonly Misplaced[]): void {
+  const otherwise = parts.of(parts.plan.otherwise).store;
+  for (const { store, address, isVolatile } of parts.routed) {
+    if (store === otherwise || isVolatile) continue;
+    const leaving = misplaced.find(({ from, to }) => from === store && to === otherwise);
+    if (!leaving || !misplaced.some(({ from, to }) => from === otherwise && to === store)) continue;
+    refuse(
+      `${address} holds ${formatReference(leaving.ref)} and is not known as a part, so it may be another store: use an empty one, or to take all its resources, first list it under retired instead`,
+    );
+  }
+}
+
+/** Waits while another process moves or restores. Resolves to false if that changes the records. */
+export async function hasStalled(
+  seen: Seen,
+  onProgress: OpenPurpose["onProgress"],
+): Promise<boolean> {
+  const counts = (): string => [...seen.keys()].map(({ store }) => store.resourceCount()).join();
+  onProgress?.("waiting for another command's move or restore");
+  for (let quietMs = 0; quietMs < stalledMs;) {
+    const before = counts();
+    await new Promise<void>((resolve) => void systemClock.setTimeout(resolve, pollMs));
+    if (!(await areUnchanged(seen))) return false;
+    quietMs = counts() === before ? quietMs + pollMs : 0;
+  }
+  return true;
 }

@@ -2,6 +2,7 @@
 
 import { RecordSlot } from "@engenho/faces/internal";
 import { BackendError, redactAddress, type StoreBackend } from "@engenho/sdk";
+import { SharedCall } from "@engenho/sdk/internal";
 import type { PartPlan } from "../cluster-file/read-cluster-file.ts";
 import { at } from "../files/read-input.ts";
 import {
@@ -10,7 +11,8 @@ import {
   type OpenMode,
   type OpenOptions,
 } from "../stores/open-options.ts";
-import { decodeRecord, encodeRecord, type Layout, type Membership } from "./record.ts";
+import { decodeRecord, encodeRecord, type MixRecord, stateOf } from "./record.ts";
+import { Sequence } from "./sequence.ts";
 
 export class Part {
   readonly plan: PartPlan;
@@ -19,6 +21,19 @@ export class Part {
   readonly store: StoreBackend;
   /** Set if the store does not exist. An empty one in memory then stands in for it. */
   readonly absence: BackendError | undefined;
+  /** Recorded keys that have turned out to be other spellings of this store. */
+  readonly aliases: Set<string> = new Set();
+  /** Whether the store has rejected its first record, and so is remembered by its address. */
+  rejectsRecord = false;
+  #record: MixRecord | undefined;
+  #isDamaged = false;
+  #changes = 0;
+  /** A slow read must not replace the result of a later write. */
+  readonly #sequence = new Sequence();
+  readonly #reading = new SharedCall(
+    () => this.#sequence.run(() => this.#read()),
+    () => true,
+  );
 
   constructor(plan: PartPlan, backend: StoreBackend, absence?: BackendError) {
     this.plan = plan;
@@ -61,39 +76,91 @@ export class Part {
     return this.store.capabilities.sharing === "shared";
   }
 
+  /** Whether another process can change its record while it is open. */
+  get needsFence(): boolean {
+    return this.slot.isUsable && (this.isShared || this.store.capabilities.externalWrites);
+  }
+
   get isEmpty(): boolean {
     return this.store.resourceCount() === 0;
   }
 
+  /** The record as it was last read or written. Later damage does not replace it. */
+  get record(): MixRecord | undefined {
+    return this.#record;
+  }
+
   get hasDamagedRecord(): boolean {
+    return this.#isDamaged && this.#record === undefined;
+  }
+
+  /** Counts the reads that have found the record changed by another process. */
+  get changes(): number {
+    return this.#changes;
+  }
+
+  read(): Promise<void> {
+    return this.#reading.result();
+  }
+
+  /**
+   * Whether `changes` still had this value when the store gave its last answer. It makes a request
+   * only if the SDK's cache cannot show that.
+   */
+  async isUnchanged(changes: number): Promise<boolean> {
+    if (this.needsFence && this.slot.matchesCache !== true) await this.read();
+    return this.#changes === changes;
+  }
+
+  /**
+   * Rewrites the record. Resolves to false, without writing, if another process has changed it.
+   *
+   * @param changes The value of `changes` on which the caller has based the edit.
+   */
+  edit(changes: number, edited: (record: MixRecord) => MixRecord): Promise<boolean> {
+    return this.#sequence.run(async () => {
+      while (this.#changes === changes) {
+        const record = edited(this.#record ?? { version: 2, mixes: [], notes: [] });
+        try {
+          await at(this.address, () => this.slot.write(encodeRecord(record)));
+          this.#record = record;
+          return true;
+        } catch (error) {
+          const { revision } = this.slot;
+          if (!BackendError.is(error, "conflict")) throw error;
+          await this.#read();
+          if (this.slot.revision === revision) throw error;
+        }
+      }
+      return false;
+    });
+  }
+
+  async #read(): Promise<void> {
+    await at(this.address, () => this.slot.read());
     const { body, isDamaged } = this.slot;
-    return body === undefined ? isDamaged : decodeRecord(body, this.address) === undefined;
+    const record = body && decodeRecord(body, this.address);
+    this.#isDamaged = record === undefined && (isDamaged || body !== undefined);
+    if (this.#isDamaged) return;
+    if (stateOf(record) !== stateOf(this.#record)) this.#changes++;
+    this.#record = record;
   }
+}
 
-  /** There are several only if two cluster files shared the part before it had a record. */
-  get memberships(): readonly Membership[] {
-    const { body } = this.slot;
-    return (body && decodeRecord(body, this.address)) ?? [];
-  }
+/** The `changes` of each part at one moment. */
+export type Seen = ReadonlyMap<Part, number>;
 
-  membershipIn(mix: string): Membership | undefined {
-    return this.memberships.find((one) => one.mix === mix);
-  }
+export function seenNow(parts: readonly Part[]): Seen {
+  return new Map(parts.map((part) => [part, part.changes]));
+}
 
-  /** Whether the mix has changed without this store, which is therefore an old copy of its part. */
-  isOlderThan(mix: string, { oldest }: Layout): boolean {
-    return (this.membershipIn(mix)?.layout?.generation ?? Infinity) < oldest;
-  }
+/** Reads the records again, and resolves to true if another process has changed none. */
+export async function areUnchanged(seen: Seen): Promise<boolean> {
+  await Promise.all([...seen.keys()].map((part) => part.read()));
+  return [...seen].every(([part, changes]) => part.changes === changes);
+}
 
-  /** A membership without a layout is left over from an interrupted start, and does not count. */
-  membershipsBesides(mix: string): readonly Membership[] {
-    return this.memberships.filter((one) => one.mix !== mix && one.layout !== null);
-  }
-
-  /** @throws BackendError `conflict` if another process has changed the record. */
-  async setMemberships(memberships: readonly Membership[]): Promise<void> {
-    await at(this.address, () =>
-      memberships.length === 0 ? this.slot.remove() : this.slot.write(encodeRecord(memberships)),
-    );
-  }
+/** Reads until nothing changes, so that the records are those of one moment. */
+export async function readRecords(parts: readonly Part[]): Promise<void> {
+  while (!(await areUnchanged(seenNow(parts))));
 }

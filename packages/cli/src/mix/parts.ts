@@ -1,14 +1,17 @@
 /** All stores that a face names. */
 
 import { assemble, type Assembly } from "@engenho/faces/internal";
-import type { StoreLocation } from "@engenho/sdk";
+import type { StoreBackend, StoreLocation } from "@engenho/sdk";
 import type { FacePlan, PartPlan, StorePlan } from "../cluster-file/read-cluster-file.ts";
-import { at } from "../files/read-input.ts";
 import { defaultNamespace, type OpenMode, type OpenOptions } from "../stores/open-options.ts";
 import { Part } from "./part.ts";
+import { mayBeLost, type Selector } from "./rules/layout.ts";
 
-/** The kinds that Kubernetes makes again, or can do without. */
-export const expendableKinds: ReadonlySet<string> = new Set(["Event", "Lease"]);
+interface AssemblyOptions {
+  /** Called once for each part. */
+  readonly storeOf?: (part: Part) => StoreBackend;
+  readonly aroundRestore?: (write: () => Promise<void>) => Promise<void>;
+}
 
 /** Each store once. With two handles on one store, each resource would be listed twice. */
 export function distinctParts({ routes, otherwise, retired }: StorePlan): readonly PartPlan[] {
@@ -16,11 +19,20 @@ export function distinctParts({ routes, otherwise, retired }: StorePlan): readon
   return plans.filter((plan) => plans.find(({ value }) => value === plan.value) === plan);
 }
 
+/** Sorted, because the order within a route means nothing. */
+export function selectorOf({ kinds, namespaces }: StorePlan["routes"][number]): Selector {
+  return {
+    ...(kinds && { kinds: kinds.map(({ value }) => value).sort() }),
+    ...(namespaces && { namespaces: namespaces.toSorted() }),
+  };
+}
+
 export class Parts {
   readonly face: FacePlan;
   readonly plan: StorePlan;
   readonly #byLocation = new Map<StoreLocation, Part>();
   readonly #onProgress: OpenOptions["onProgress"];
+  #mode: Exclude<OpenMode, "preview"> = "read";
 
   constructor(face: FacePlan, onProgress?: OpenOptions["onProgress"]) {
     this.face = face;
@@ -45,54 +57,52 @@ export class Parts {
     return this.#byLocation.get(value) as Part;
   }
 
-  /**
-   * Whether the mix must notice the loss of this part. Several servers on a shared store may each
-   * keep their own Events, and so none of them can expect the others' directories.
-   */
-  isEssential(part: Part): boolean {
-    if (part.isVolatile) return false;
-    if (part.isShared || !this.routed.some(({ isShared }) => isShared)) return true;
-    if (part === this.of(this.plan.otherwise)) return true;
-    return this.plan.routes.some(
-      ({ store, kinds }) =>
-        this.of(store) === part && !kinds?.every(({ value }) => expendableKinds.has(value)),
-    );
+  /** The stores whose records must stay unchanged. The loss of an optional store is accepted. */
+  get fenced(): readonly Part[] {
+    const { routes, otherwise } = this.plan;
+    const isOptional = (part: Part): boolean => {
+      const own = routes.filter(({ store }) => this.of(store) === part).map(selectorOf);
+      return part !== this.of(otherwise) && own.length > 0 && mayBeLost(own, part.isShared);
+    };
+    return this.all.filter((part) => part.needsFence && !isOptional(part));
   }
 
   async open(mode: Exclude<OpenMode, "preview">): Promise<void> {
+    this.#mode = mode;
     for (const plan of distinctParts(this.plan))
       this.#byLocation.set(plan.value, await Part.open(plan, mode, this.#onProgress));
-    await this.readRecords();
   }
 
   async create(absent: readonly Part[]): Promise<void> {
-    for (const { plan, store } of absent) {
-      await store.close();
-      this.#byLocation.set(plan.value, await Part.open(plan, "create", this.#onProgress));
-    }
-    await this.readRecords();
+    for (const part of absent) await this.#reopen(part, "create");
   }
 
-  /** Reads until nothing changes, because another server may be writing the records. */
-  async readRecords(): Promise<void> {
-    for (let round = 0; round < 10; round++) {
-      const reading = this.all.map(({ address, slot }) => at(address, () => slot.read()));
-      if (!(await Promise.all(reading)).includes(true)) return;
-    }
+  /** Resolves to true if another process has created a store since it was found absent. */
+  async reopenAbsent(): Promise<boolean> {
+    if (!this.all.some(({ isShared }) => isShared)) return false;
+    const absent = this.all.filter(({ absence }) => absence !== undefined);
+    for (const part of absent) await this.#reopen(part, this.#mode);
+    return absent.some(({ plan }) => this.of(plan).absence === undefined);
   }
 
-  assemble(aroundRestore: (write: () => Promise<void>) => Promise<void>): Assembly {
+  async #reopen({ plan, store }: Part, mode: Exclude<OpenMode, "preview">): Promise<void> {
+    await store.close();
+    this.#byLocation.set(plan.value, await Part.open(plan, mode, this.#onProgress));
+  }
+
+  assemble({ storeOf = ({ store }) => store, ...options }: AssemblyOptions = {}): Assembly {
+    const stores = new Map(this.all.map((part) => [part.plan.value, storeOf(part)]));
+    const backendOf = ({ value }: PartPlan): StoreBackend => stores.get(value) as StoreBackend;
     return assemble({
       name: this.face.declaration.name,
-      routes: this.plan.routes.map(({ kinds, namespaces, store }) => ({
-        ...(kinds && { kinds: kinds.map(({ value }) => value) }),
-        ...(namespaces && { namespaces }),
-        backend: this.of(store).store,
+      routes: this.plan.routes.map((route) => ({
+        ...selectorOf(route),
+        backend: backendOf(route.store),
       })),
-      otherwise: this.of(this.plan.otherwise).store,
-      retired: this.retired.map(({ store }) => store),
+      otherwise: backendOf(this.plan.otherwise),
+      retired: this.retired.map(({ plan }) => backendOf(plan)),
       defaultNamespace,
-      aroundRestore,
+      ...options,
     });
   }
 

@@ -1,52 +1,93 @@
-/** Handles a store that is opened by its own address, and may be a part of a mix. */
+/** Handles a store that is opened without routes, and may be or become a part of a mix. */
 
-import { RecordSlot } from "@engenho/faces/internal";
-import type { StoreBackend } from "@engenho/sdk";
-import type { PartPlan } from "../cluster-file/read-cluster-file.ts";
+import { isDeepStrictEqual } from "node:util";
+import { withoutRecord } from "@engenho/faces/internal";
+import { decodeSnapshot, encodeSnapshot, type StoreBackend, wrapBackend } from "@engenho/sdk";
 import type { OpenPurpose } from "../stores/open-options.ts";
-import { Guard } from "./guard.ts";
-import { refuse } from "./identify.ts";
-import { Part } from "./part.ts";
+import { Fence, type Standing } from "./fence.ts";
+import { FencedPart } from "./fenced-part.ts";
+import type { Part } from "./part.ts";
+import { recordOfPart, restoreWithRecord } from "./part-snapshot.ts";
+import { membershipsOf } from "./record.ts";
+import { refuse } from "./refusals.ts";
+import { isOfPart, type Layout } from "./rules/layout.ts";
 
-/** Hides the record, if the store has one. After a failure, the store is closed. */
+/**
+ * Hides the record, if the store has one. After a failure, the store is closed.
+ *
+ * @param isFromFile Whether a cluster file names the store. Its record has then been read.
+ */
 export async function asSingleStore(
-  plan: PartPlan,
-  backend: StoreBackend,
-  { isServing }: OpenPurpose,
+  part: Part,
+  purpose: OpenPurpose,
+  isFromFile = false,
 ): Promise<StoreBackend> {
-  const part = new Part(plan, backend);
+  const backend = part.slot.part;
   try {
-    if (!part.isEmpty) await part.slot.read();
-    const store = part.slot.body === undefined ? backend : part.slot.view();
-    if (!isServing) return store;
-    refuseToServePart(part);
-    if (!part.isShared || !part.slot.isUsable) return store;
-    const guard = new Guard(store);
-    guard.follow(part, undefined);
-    return guard.store;
+    if (!isFromFile && !part.isEmpty) await part.read();
+    if (purpose.isServing) checkServedPart(part, purpose);
+    const hasRecord = part.slot.body !== undefined || purpose.restore?.record !== undefined;
+    const store = hasRecord ? viewOf(part, purpose) : backend;
+    // These callers take the store for a whole one, and must stop if it is split.
+    const isWhole = isFromFile || purpose.isServing === true;
+    if (!isWhole || !part.isShared || !part.needsFence) return store;
+    const opened = layoutsOf(part);
+    const fence = new Fence({ parts: () => [part], standing: () => standingOf(part, opened) });
+    return fence.around(new FencedPart(fence, part, store).store);
   } catch (error) {
     await Promise.allSettled([backend.close()]);
     throw error;
   }
 }
 
-/**
- * A garbage collector would delete the objects whose owners are in the other parts. A copy at
- * another address may be served.
- */
-function refuseToServePart({ memberships, key, address }: Part): void {
-  for (const { layout } of memberships) {
-    if (!layout?.parts.some((one) => one.key === key) || layout.parts.length === 1) continue;
-    const others = layout.parts.filter((one) => one.key !== key).map((one) => one.address);
-    refuse(
-      `${address} is one part of a mix with ${others.join(", ")}: serve the cluster file, or a copy of this part`,
-    );
-  }
+function viewOf(part: Part, { restore }: OpenPurpose): StoreBackend {
+  const view = part.slot.view();
+  return wrapBackend(view, {
+    async restore(snapshot, options) {
+      const entries = decodeSnapshot(snapshot);
+      const resources = encodeSnapshot(withoutRecord(entries));
+      await restoreWithRecord(part, restore?.record ?? recordOfPart(entries), () =>
+        view.restore(resources, options),
+      );
+    },
+  });
 }
 
-/** Lets the finished copy of a part take the original's place in its mix. */
-export async function copyRecord(record: Uint8Array, target: StoreBackend): Promise<void> {
-  const slot = new RecordSlot(target);
-  await slot.read();
-  if (slot.isUsable && slot.body === undefined) await slot.write(record);
+function layoutsOf({ record }: Part): readonly Layout[] {
+  return membershipsOf(record).flatMap(({ layout }) => layout ?? []);
+}
+
+function standingOf(part: Part, opened: readonly Layout[]): Standing {
+  const layouts = layoutsOf(part);
+  const routesOf = (some: readonly Layout[]): unknown => some.map(({ routes }) => routes);
+  if (!isDeepStrictEqual(routesOf(layouts), routesOf(opened))) {
+    const reason =
+      layouts.length === 0
+        ? `the part ${part.address} has been emptied or replaced: run engenho doctor on the cluster file`
+        : `another command has changed the routes of ${part.address}: start again with its cluster file`;
+    return { state: "ended", reason };
+  }
+  const isRestoring = layouts.some(
+    ({ unfinished, stamp }) => unfinished === "restore" && !opened.some((it) => it.stamp === stamp),
+  );
+  const reason = "a restore has not finished: wait for it, or repeat it if it was interrupted";
+  return isRestoring ? { state: "paused", reason } : { state: "open" };
+}
+
+/**
+ * A garbage collector would delete the objects whose owners are in the other parts. At another
+ * address than the recorded one, the store may be a copy, which can be served.
+ */
+function checkServedPart({ record, key, address }: Part, { report }: OpenPurpose): void {
+  for (const { part, layout } of membershipsOf(record).filter(isOfPart)) {
+    const parts = layout?.parts ?? [];
+    const others = parts.filter(({ id }) => id !== part).map((one) => one.address);
+    if (others.length === 0) continue;
+    const mix = `one part of a mix with ${others.join(", ")}`;
+    if (parts.some(({ keys }) => keys.includes(key)))
+      refuse(`${address} is ${mix}: serve the cluster file, or a copy of this part`);
+    report?.(
+      `warning: ${address} is ${mix}, whose objects will look deleted: unless it is a copy, serve the cluster file`,
+    );
+  }
 }

@@ -6,7 +6,7 @@
 import { BackendError, type BackendPlugin, type PluginTesting } from "@engenho/sdk";
 import { type FacePlan, type PartPlan, readOneFace } from "../cluster-file/read-cluster-file.ts";
 import { pluginsOf } from "../stores/plugins.ts";
-import { MixOpener } from "./open-mix.ts";
+import { openMix } from "./open-mix.ts";
 import { distinctParts, Parts } from "./parts.ts";
 
 export const plugin: BackendPlugin = {
@@ -17,9 +17,7 @@ export const plugin: BackendPlugin = {
       const parts = new Parts((await scratchMix(address)).face);
       try {
         await parts.open("existing");
-        return await new MixOpener(parts, create ? "create" : "existing", {
-          isProgram: true,
-        }).open();
+        return await openMix(parts, create ? "create" : "existing", { isProgram: true });
       } catch (error) {
         await parts.close();
         throw error;

@@ -2,28 +2,48 @@
 
 import type { OpenPurpose } from "../stores/open-options.ts";
 import { counted } from "../terminal/table-text.ts";
-import type { Identity } from "./identify.ts";
-import { sharingProblem } from "./moves.ts";
 import type { Parts } from "./parts.ts";
+import { describeProblems, describeSharing, forgetCommand, originalOf } from "./refusals.ts";
+import type { Decision } from "./rules/decide.ts";
 
 const namespaceName = /^[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?$/;
 
 export function warningsAtStart(
   parts: Parts,
-  identity: Identity,
+  decision: Decision,
   { isServing }: OpenPurpose,
 ): readonly string[] {
   const problems = [
-    sharingProblem(parts, identity) ?? [],
+    recordWarnings(parts, decision),
     invalidNamespaces(parts),
     isServing ? localLeases(parts) : [],
   ];
-  const retired = parts.retired.map(({ address, absence }) =>
-    absence === undefined
-      ? `the retired part ${address} is empty, and can be removed from the file`
-      : `warning: the retired part ${address} does not exist: correct its address, or remove it from the file`,
-  );
+  const retired = parts.retired
+    .filter(({ isEmpty }) => isEmpty)
+    .map(({ address, absence }) =>
+      absence === undefined
+        ? `the retired part ${address} is empty, and can be removed from the file`
+        : `warning: the retired part ${address} does not exist: correct its address, or remove it from the file`,
+    );
   return [...problems.flat().map((problem) => `warning: ${problem}`), ...retired];
+}
+
+function recordWarnings(parts: Parts, decision: Decision): readonly string[] {
+  const { members, matches, problems } = decision;
+  const shared = members
+    .filter(({ others }) => others.length > 0)
+    .map(
+      (one) => `${describeSharing(one)}, and then run ${forgetCommand(parts, [one.store.address])}`,
+    );
+  const unexamined = matches
+    .filter(({ original }) => original === "unreachable")
+    .map(
+      (match) =>
+        `${match.store?.address} is taken for the part ${originalOf(match)}, which cannot be examined from here: if it is a copy, check that it is current`,
+    );
+  const stopsWriters = problems.some(({ code }) => code === "copy" || code === "outdated");
+  const refusal = stopsWriters ? [`writes are refused: ${describeProblems(parts, decision)}`] : [];
+  return [...refusal, ...shared, ...unexamined];
 }
 
 /** A command's own memory is gone a moment after the command has reported success. */

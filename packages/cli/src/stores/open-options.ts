@@ -7,6 +7,7 @@ import {
   type StoreLocation,
 } from "@engenho/sdk";
 import type { ReadManifest } from "../files/read-files.ts";
+import type { MixRecord } from "../mix/record.ts";
 import type { PluginSources } from "./plugins.ts";
 
 /** How a store is opened. */
@@ -45,7 +46,7 @@ export interface OpenPurpose {
   readonly restore?: {
     readonly snapshot: Uint8Array;
     /** The mix record that came with the snapshot of a single part. */
-    readonly record: Uint8Array | undefined;
+    readonly record: MixRecord | undefined;
     readonly isReplacing: boolean;
     /** Throws if the command refuses a store with this many entries. */
     readonly checkCount: (count: number) => void;

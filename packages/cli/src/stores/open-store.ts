@@ -9,6 +9,7 @@ import { openLocation, type OpenMode, type OpenOptions, type OpenPurpose } from 
 import { otherKindsOf, withOtherKinds } from "./other-kinds.ts";
 import { pluginsOf } from "./plugins.ts";
 import { withProgress } from "../terminal/progress.ts";
+import { Part } from "../mix/part.ts";
 import { asSingleStore } from "../mix/single-store.ts";
 import { unitLines } from "../units/unit-diagnostics.ts";
 import { visible } from "../terminal/visible.ts";
@@ -47,9 +48,10 @@ export async function openFor(
   const plugins = pluginsOf(terminal);
   const { location } = await plugins.resolve(address);
   const others = await otherKindsOf(location, plugins);
+  const report = (line: string): void => terminal.log(visible(line));
   return withProgress(terminal, `opening ${redactAddress(address)}`, async (onProgress) =>
     withOtherKinds(
-      await openSingle(address, location, mode, { ...purpose, onProgress }),
+      await openSingle(address, location, mode, { ...purpose, onProgress, report }),
       others,
       mode,
       onProgress,
@@ -94,5 +96,6 @@ async function openSingle(
 ): Promise<StoreBackend> {
   const address = redactAddress(text);
   const plan = { place: address, value: location, address, source: { text } };
-  return asSingleStore(plan, await openLocation(location, mode, purpose.onProgress), purpose);
+  const backend = await openLocation(location, mode, purpose.onProgress);
+  return asSingleStore(new Part(plan, backend), purpose);
 }

@@ -164,8 +164,8 @@ test("a damaged record is written again, and a newer one is refused", async () =
   const site = await siteWith(split);
   const record = await site.fileOf("secrets", "mix");
   const text = await readFile(record, "latin1");
-  await writeFile(record, text.replace('"version": 1', '"version": 2'), "latin1");
-  expect(await site.refusal()).toContain("version 2");
+  await writeFile(record, text.replace('"version": 2', '"version": 3'), "latin1");
+  expect(await site.refusal()).toContain("version 3");
   await writeFile(record, "");
   expect((await engenho("serve", site.file)).status).toBe(0);
   expect(await readFile(record, "latin1")).toBe(text);

@@ -3,23 +3,15 @@
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { readdir } from "node:fs/promises";
-import { connect, createServer, type AddressInfo, type Socket } from "node:net";
-import { once } from "node:events";
 import { plugin } from "@engenho/backend-raft";
 import { etcd, type EtcdCluster, serverForTests, startEtcd } from "@engenho/testbed";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { openStore } from "../../src/index.ts";
 import { bin, configMap, engenho, filled, names, start, temporaryDirectory } from "../support.ts";
+import { slowRelay } from "./relay.ts";
 import { both, secret, siteWith } from "./site.ts";
 
 const server = await serverForTests(etcd);
-
-/** Loopback would hide the races between two servers. */
-function passOnLate(from: Socket, to: Socket): void {
-  from.setNoDelay();
-  from.on("data", (chunk) => setTimeout(() => to.write(chunk), 2));
-  from.on("error", () => {}).on("close", () => to.destroy());
-}
 
 async function serve(...args: readonly string[]) {
   const command = start(["serve", ...args]);
@@ -34,13 +26,8 @@ function big(kind: string, name: string): Uint8Array {
 
 describe.skipIf(server === undefined)("a mix on etcd", () => {
   let cluster: EtcdCluster;
-  const relay = createServer((client) => {
-    const upstream = connect(Number(new URL(cluster.endpoints[0] ?? "").port), "127.0.0.1");
-    passOnLate(client, upstream);
-    passOnLate(upstream, client);
-  });
-  const at = (prefix: string): string =>
-    `etcd://127.0.0.1:${(relay.address() as AddressInfo).port}/${prefix}`;
+  let relay: Awaited<ReturnType<typeof slowRelay>>;
+  const at = (prefix: string): string => `etcd://127.0.0.1:${relay.port}/${prefix}`;
   const secretsIn = (prefix: string, otherwise = "./rest") => ({
     routes: [{ kinds: ["Secret"], store: at(prefix) }],
     otherwise,
@@ -49,10 +36,10 @@ describe.skipIf(server === undefined)("a mix on etcd", () => {
 
   beforeAll(async () => {
     if (server !== undefined) cluster = await startEtcd({ server, size: 1 });
-    await once(relay.listen(0, "127.0.0.1"), "listening");
+    relay = await slowRelay(Number(new URL(cluster.endpoints[0] ?? "").port), 2);
   });
   afterAll(async () => {
-    relay.close();
+    relay[Symbol.dispose]();
     await cluster.close();
   });
 
@@ -87,21 +74,12 @@ describe.skipIf(server === undefined)("a mix on etcd", () => {
     },
   );
 
-  test("the old file of a rolling change moves nothing back, unless it is saved again", async () => {
-    const store = secretsIn("rolling-secrets", at("rolling"));
-    const old = await siteWith(store);
-    await siteWith({ ...store, routes: [{ ...store.routes[0], kinds: ["Secret", "ConfigMap"] }] });
-    expect(await old.refusal()).toContain("has replaced these routes");
-    await old.route(store);
-    expect((await engenho("serve", old.file)).stderr).toContain("ConfigMap: moved 1");
-  });
-
   test("a server stops when the mix goes on with a copy of its part", async () => {
     const old = await siteWith(secretsIn("original", at("copying")));
     const running = await serve(old.file);
     await engenho("copy", at("original"), at("copy"));
     await siteWith(secretsIn("copy", at("copying")));
-    expect((await running.ended).stderr).toContain("with a copy");
+    expect((await running.ended).stderr).toContain("is an old copy");
     expect(await old.refusal()).toContain("is an old copy");
   });
 

@@ -1,6 +1,13 @@
 /** Finds resources that are stored in the wrong part, which happens when the routes change. */
 
-import { BackendError, formatReference, type ResourceRef, type StoreBackend } from "@engenho/sdk";
+import {
+  BackendError,
+  formatReference,
+  referenceKey,
+  type ResourceRef,
+  type SnapshotEntry,
+  type StoreBackend,
+} from "@engenho/sdk";
 import { namespacedKinds } from "@engenho/sdk/internal";
 import type { Assembly } from "./assemble.ts";
 import { contentOf, definedKinds } from "./part-content.ts";
@@ -21,6 +28,8 @@ export interface Misplaced {
 /** What the parts hold, compared with the routes. */
 export interface Survey {
   readonly misplaced: readonly Misplaced[];
+  /** Everything that could be read in each part. */
+  readonly held: ReadonlyMap<StoreBackend, readonly SnapshotEntry[]>;
   /** The parts that could not be read in full, each with the reason. */
   readonly unreadable: ReadonlyMap<StoreBackend, string>;
 }
@@ -29,10 +38,15 @@ export interface Survey {
 const maxListed = 10;
 
 /**
+ * @param targetOf Replaces the routes. A resource for which it returns undefined stays.
  * @throws BackendError `conflict` for resources that the mix cannot hold. It would hide them, and a
  *   restore would delete them.
  */
-export async function findMisplaced({ routing, domain, retired }: Assembly): Promise<Survey> {
+export async function findMisplaced(
+  { routing, domain, retired }: Assembly,
+  targetOf: (ref: ResourceRef) => StoreBackend | undefined = (ref) => routing.partOf(ref),
+): Promise<Survey> {
+  const held = new Map<StoreBackend, readonly SnapshotEntry[]>();
   const misplaced: Misplaced[] = [];
   const unreadable = new Map<StoreBackend, string>();
   const hidden: string[] = [];
@@ -46,10 +60,11 @@ export async function findMisplaced({ routing, domain, retired }: Assembly): Pro
     const mayLeave = (kind: string): boolean => routing.partsOf(kind).some((to) => to !== from);
     const { entries, problem } = await contentOf(from, likelyKinds.filter(mayLeave));
     if (problem !== undefined) unreadable.set(from, problem);
+    held.set(from, entries);
     for (const { ref, envelope } of entries) {
       try {
         const full = domain.reference(ref);
-        const to = routing.partOf(full);
+        const to = targetOf(full) ?? from;
         if (to !== from || full.namespace !== ref.namespace)
           misplaced.push({ ref, envelope, from, full, to });
       } catch (error) {
@@ -58,9 +73,18 @@ export async function findMisplaced({ routing, domain, retired }: Assembly): Pro
       }
     }
   }
-  if (hidden.length === 0) return { misplaced, unreadable };
+  if (hidden.length === 0) return { misplaced, held, unreadable };
   const reason = `the parts contain resources that the mix cannot hold, and a restore would delete them; add a route for them: ${list(hidden)}`;
   throw new BackendError("conflict", reason, { verb: "open" });
+}
+
+/** The misplaced resources that are also in their target, as during a move. */
+export function withCopies({ misplaced, held }: Survey): readonly Misplaced[] {
+  if (misplaced.length === 0) return [];
+  const keysOf = (entries: readonly SnapshotEntry[]): ReadonlySet<string> =>
+    new Set(entries.map(({ ref }) => referenceKey(ref)));
+  const keys = new Map([...held].map(([part, entries]) => [part, keysOf(entries)]));
+  return misplaced.filter(({ full, to }) => keys.get(to)?.has(referenceKey(full)));
 }
 
 /** Returns a `conflict` that lists the resources. */

@@ -64,7 +64,8 @@ export async function mix(options: MixOptions): Promise<StoreBackend> {
     const unasked = survey.misplaced.filter(({ from }) => !assembly.retired.includes(from));
     if (unasked.length > 0 && options.misplaced !== "move") throw misplacedError(unasked);
     await checkMoves(assembly, survey);
-    await moveMisplaced(assembly, survey);
+    if (survey.misplaced.length > 0)
+      await moveMisplaced(async () => (await findMisplaced(assembly)).misplaced);
     for (const part of retired) await part.close();
     return assembly.store;
   } catch (error) {

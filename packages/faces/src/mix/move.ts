@@ -19,7 +19,7 @@ import type { Assembly } from "./assemble.ts";
 import { acceptsEnvelopes } from "./draft.ts";
 import { entryOf } from "./kinds.ts";
 import { checkFits } from "./limits.ts";
-import { findMisplaced, type Misplaced, type Survey } from "./misplaced.ts";
+import { type Misplaced, type Survey, withCopies } from "./misplaced.ts";
 import { contentOf } from "./part-content.ts";
 
 interface Body {
@@ -27,15 +27,35 @@ interface Body {
   readonly body: Uint8Array;
 }
 
+interface MoveOptions {
+  readonly onProgress?: ((detail: string) => void) | undefined;
+  /**
+   * Called around each write, and throws if the move is no longer the caller's. It is given the
+   * resource that may just have been written. Such a caller keeps clients away from the targets,
+   * so the copy in the source wins, and a late write to a source is moved too.
+   */
+  readonly confirm?: (written?: ResourceRef) => Promise<void>;
+}
+
+/** Each round moves what clients wrote during the one before. Fenced clients write only once. */
+const maxRounds = 10;
+
+/** Reads that are made together share a request. */
+const parallelReads = 256;
+
 /**
  * Finds every reason that would stop the move half-way, and writes nothing.
  *
+ * @param overwrites Whether a resource may replace a different one in its target.
  * @throws BackendError that names the resource and both parts.
  */
 export async function checkMoves(
   { retired }: Assembly,
-  { misplaced, unreadable }: Survey,
+  survey: Survey,
+  overwrites: (one: Misplaced) => boolean = () => false,
 ): Promise<void> {
+  const { misplaced, unreadable } = survey;
+  const copied = new Set(unreadable.size === 0 ? withCopies(survey) : misplaced);
   const bySource = Map.groupBy(misplaced, ({ from }) => from);
   for (const [part, problem] of unreadable)
     if (bySource.has(part) || retired.includes(part)) throw unreadableError(part, problem);
@@ -45,13 +65,15 @@ export async function checkMoves(
       leaving.map(({ ref }) => ref),
     );
   for (const copies of Map.groupBy(misplaced, ({ full }) => referenceKey(full)).values())
-    refuseDifferentCopies(copies);
+    if (!copies.every(overwrites)) refuseDifferentCopies(copies);
   const containers = misplaced.filter(({ ref }) => isContainer(ref));
   for (const one of misplaced) {
     await naming(one, async () => {
       checkFits(one.to, { ref: one.full, envelope: one.envelope });
       const { format, body } = targetBody(one);
-      if (await isCopied(one, await revisionInSource(one))) return;
+      const there = copied.has(one) ? await find(one.to, one.full, format) : undefined;
+      if (there !== undefined && !overwrites(one))
+        return checkIsCopy(one, there, await revisionInSource(one));
       if (!awaitsContainer(one, containers)) await one.to.validate?.(format, body);
     });
   }
@@ -67,49 +89,97 @@ export function unreadableError(part: StoreBackend, problem: string): BackendErr
  * Moves each misplaced resource to its part, and returns those that it moved. An interrupted move
  * leaves a copy in both parts, and the next call completes it.
  *
+ * @param findAll Reads what has to move.
  * @throws BackendError `conflict` if another client writes one of the resources.
  */
 export async function moveMisplaced(
-  assembly: Assembly,
-  { misplaced }: Survey,
-  onProgress?: (detail: string) => void,
+  findAll: () => Promise<readonly Misplaced[]>,
+  { onProgress, confirm }: MoveOptions = {},
 ): Promise<readonly Misplaced[]> {
-  if (misplaced.length === 0) return [];
-  const parts = [...assembly.routing.parts, ...assembly.retired];
-  const keyOf = ({ from, ref }: Misplaced): string => `${parts.indexOf(from)} ${referenceKey(ref)}`;
-  const revisions = new Map<string, Revision | undefined>();
-  for (const one of misplaced) revisions.set(keyOf(one), await revisionInSource(one));
-  // Read the content after the revisions. A concurrent write then fails the conditional delete
-  // instead of being lost.
-  const current = (await findMisplaced(assembly)).misplaced.toSorted(
-    (a, b) => Number(isContainer(b.ref)) - Number(isContainer(a.ref)),
-  );
-  for (const [index, one] of current.entries()) {
-    onProgress?.(`moving ${index + 1} of ${current.length} resources`);
-    await naming(one, () => move(one, revisions.get(keyOf(one))));
+  const moved: Misplaced[] = [];
+  for (let round = 1; ; round++) {
+    const revisions = await revisionsInSources(await findAll());
+    await confirm?.();
+    if (revisions.size === 0) return moved;
+    // Read the content after the revisions. A concurrent write then fails the conditional delete
+    // instead of being lost.
+    const current = (await findAll()).toSorted(
+      (a, b) => Number(isContainer(b.ref)) - Number(isContainer(a.ref)),
+    );
+    const isLastRound = confirm === undefined || round === maxRounds;
+    for (const [index, one] of current.entries()) {
+      onProgress?.(`moving ${index + 1} of ${current.length} resources`);
+      const race = await move(one, revisions.get(one.from)?.get(referenceKey(one.ref)), confirm);
+      if (race === undefined) moved.push(one);
+      else if (isLastRound) throw race;
+    }
+    if (isLastRound) return moved;
   }
-  return current;
 }
 
-async function move(one: Misplaced, revision: Revision | undefined): Promise<void> {
-  const { ref, from, to } = one;
+/** By source, and then by the key of the reference. */
+type Revisions = Map<StoreBackend, Map<string, Revision | undefined>>;
+
+async function revisionsInSources(misplaced: readonly Misplaced[]): Promise<Revisions> {
+  const revisions: Revisions = new Map(misplaced.map(({ from }) => [from, new Map()]));
+  const read = async (one: Misplaced): Promise<unknown> =>
+    revisions.get(one.from)?.set(referenceKey(one.ref), await revisionInSource(one));
+  for (let start = 0; start < misplaced.length; start += parallelReads)
+    await Promise.all(misplaced.slice(start, start + parallelReads).map(read));
+  return revisions;
+}
+
+/** Resolves to an error if another client has written the resource meanwhile. */
+async function move(
+  one: Misplaced,
+  revision: Revision | undefined,
+  confirm: MoveOptions["confirm"],
+): Promise<BackendError | undefined> {
+  const { ref, full, from, to } = one;
   if (revision === undefined)
-    throw new BackendError("conflict", "another client has just written it: try again");
-  const { format, body } = targetBody(one);
-  if (!(await isCopied(one, revision)))
-    await to.apply(format, body, precondition(to, ref, "create", "absent"));
-  await from.delete(ref, precondition(from, ref, "delete", revision));
+    return named(
+      one,
+      new BackendError("conflict", "another client has just written it: try again"),
+    );
+  const { format, body } = await naming(one, async () => targetBody(one));
+  const there = await naming(one, () => find(to, full, format));
+  if (confirm !== undefined) await confirm();
+  else if (there !== undefined) await naming(one, async () => checkIsCopy(one, there, revision));
+  const asRace = (error: unknown): BackendError => {
+    const failure = named(one, error);
+    if (failure.code === "conflict" || failure.code === "not_found") return failure;
+    throw failure;
+  };
+  if (there === undefined || !isSame(there.body, body)) {
+    const condition = precondition(
+      to,
+      ref,
+      there ? "replace" : "create",
+      there?.revision ?? "absent",
+    );
+    const [copying] = await Promise.allSettled([to.apply(format, body, condition)]);
+    const failure = copying.status === "rejected" ? BackendError.from(copying.reason) : undefined;
+    await confirm?.(failure?.outcome === "none" ? undefined : full);
+    if (failure !== undefined) return asRace(failure);
+  }
+  return from
+    .delete(ref, precondition(from, ref, "delete", revision))
+    .then(() => undefined, asRace);
+}
+
+async function naming<T>(one: Misplaced, step: () => Promise<T>): Promise<T> {
+  try {
+    return await step();
+  } catch (error) {
+    throw named(one, error);
+  }
 }
 
 /** A part's own error may name neither the resource nor the part. */
-async function naming({ ref, from, to }: Misplaced, step: () => Promise<void>): Promise<void> {
-  try {
-    await step();
-  } catch (cause) {
-    const { code, reason, outcome } = BackendError.from(cause);
-    const problem = `${formatReference(ref)} cannot be moved from ${from.name} to ${to.name}`;
-    throw new BackendError(code, `${problem}: ${reason}`, { verb: "open", ref, outcome, cause });
-  }
+function named({ ref, from, to }: Misplaced, cause: unknown): BackendError {
+  const { code, reason, outcome } = BackendError.from(cause);
+  const problem = `${formatReference(ref)} cannot be moved from ${from.name} to ${to.name}`;
+  return new BackendError(code, `${problem}: ${reason}`, { verb: "open", ref, outcome, cause });
 }
 
 function isContainer({ kind }: ResourceRef): boolean {
@@ -134,17 +204,10 @@ function refuseDifferentCopies([first, ...others]: readonly Misplaced[]): void {
   throw new BackendError("conflict", reason, { verb: "open", ref: first.ref });
 }
 
-/**
- * Whether an interrupted move has already written the resource to its target.
- *
- * @throws BackendError `conflict` if the target has something else under that reference.
- */
-async function isCopied(one: Misplaced, revision: Revision | undefined): Promise<boolean> {
+/** @throws BackendError `conflict` unless an interrupted move may have written `there`. */
+function checkIsCopy(one: Misplaced, there: Resource, revision: Revision | undefined): void {
   const { ref, full, to } = one;
-  const { format, body } = targetBody(one);
-  const there = await find(to, full, format);
-  if (there === undefined) return false;
-  if (!isSame(there.body, body)) {
+  if (!isSame(there.body, targetBody(one).body)) {
     const reason = "it exists in both with different content: delete one of them";
     throw new BackendError("conflict", reason);
   }
@@ -156,7 +219,6 @@ async function isCopied(one: Misplaced, revision: Revision | undefined): Promise
       "it has the same revision in both: if they are one store, open it once; if not, delete it from the first";
     throw new BackendError("conflict", reason);
   }
-  return true;
 }
 
 async function revisionInSource({ from, ref, envelope }: Misplaced): Promise<Revision | undefined> {
@@ -210,7 +272,7 @@ function bodyFor(part: StoreBackend, { kind }: ResourceRef, envelope: Uint8Array
 function precondition(
   part: StoreBackend,
   { kind }: ResourceRef,
-  write: "create" | "delete",
+  write: "create" | "replace" | "delete",
   ifRevision: Revision | "absent",
 ): WriteOptions {
   const preconditions = entryOf(part, kind)?.preconditions ?? part.capabilities.preconditions;

@@ -30,9 +30,10 @@ export async function contentOf(
   part: StoreBackend,
   likelyKinds: readonly string[],
 ): Promise<PartContent> {
-  const { verbs, snapshot } = part.capabilities;
+  const { verbs, snapshot, externalWrites } = part.capabilities;
   const { counts, damaged } = part.diagnostics();
-  if (counts.resources + counts.damaged === 0) return { entries: [] };
+  // The counts may lag behind the writes of other clients.
+  if (counts.resources + counts.damaged === 0 && !externalWrites) return { entries: [] };
   let problem = "it has no snapshots";
   try {
     if (verbs.includes("snapshot") && snapshot !== "none")

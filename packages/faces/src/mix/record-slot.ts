@@ -6,12 +6,13 @@ import {
   encodeEnvelope,
   encodeSnapshot,
   type Resource,
+  type Revision,
   type SnapshotEntry,
   type StoreBackend,
   wrapBackend,
   type WriteOptions,
 } from "@engenho/sdk";
-import { mixRecordKind } from "@engenho/sdk/internal";
+import { cachedRevision, mixRecordKind } from "@engenho/sdk/internal";
 
 const ref = { kind: mixRecordKind, name: "mix" };
 const neededVerbs = ["apply", "list", "delete"] as const;
@@ -52,10 +53,21 @@ export class RecordSlot {
     return this.#isDamaged;
   }
 
-  /** Resolves to true if the record has changed since it was last read or written. */
-  async read(): Promise<boolean> {
-    if (!this.isUsable) return false;
-    const before = this.#stored?.revision;
+  get revision(): Revision | undefined {
+    return this.#stored?.revision;
+  }
+
+  /**
+   * Whether the record was still as last read or written when the part gave its last answer.
+   * Undefined if only a read can show that.
+   */
+  get matchesCache(): boolean | undefined {
+    const cached = cachedRevision(this.part, ref);
+    return cached === undefined ? undefined : cached === (this.#stored?.revision ?? "absent");
+  }
+
+  async read(): Promise<void> {
+    if (!this.isUsable) return;
     try {
       // A get would leave `not_found` in the part's diagnostics.
       const { items } = await this.part.list(ref.kind, undefined, "json");
@@ -66,7 +78,6 @@ export class RecordSlot {
       this.#stored = undefined;
       this.#isDamaged = true;
     }
-    return this.#stored?.revision !== before;
   }
 
   /** @throws BackendError `conflict` if another process has changed the record since `read`. */

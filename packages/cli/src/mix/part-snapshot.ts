@@ -1,0 +1,67 @@
+/** Handles the record that comes with the snapshot of a single part. */
+
+import { withoutRecord } from "@engenho/faces/internal";
+import { BackendError, decodeEnvelope, type SnapshotEntry } from "@engenho/sdk";
+import { mixRecordKind } from "@engenho/sdk/internal";
+import type { Part } from "./part.ts";
+import { decodeRecord, encodeRecord, membershipsOf, type MixRecord, stateOf } from "./record.ts";
+import { refuse } from "./refusals.ts";
+import { type Layout, type Membership, routeOf } from "./rules/layout.ts";
+
+/** Returns the snapshot's record, unless the snapshot is of a whole mix. */
+export function recordOfPart(entries: readonly SnapshotEntry[]): MixRecord | undefined {
+  const entry = entries.find(({ ref }) => ref.kind === mixRecordKind);
+  const record = entry && decodeRecord(decodeEnvelope(entry.envelope).payload, "the snapshot");
+  // A server that does not know records takes the one in `otherwise` for a resource of its mix.
+  const isOfWholeMix = ({ part, layout }: Membership): boolean =>
+    layout?.unfinished === null &&
+    layout.routes.at(-1)?.part === part &&
+    withoutRecord(entries).some(({ ref }) => routeOf(layout.routes, ref)?.part !== part);
+  return membershipsOf(record).some(isOfWholeMix) ? undefined : record;
+}
+
+/** @throws BackendError `conflict` if the record is that of one of several stores of this mix. */
+export function refuseOnePart(record: MixRecord, current: Layout | undefined): void {
+  const source = membershipsOf(record).find(({ layout }) => layout?.mix === current?.mix);
+  if (!source?.layout || source.layout.parts.every(({ id }) => id === source.part)) return;
+  const address = source.layout.parts.find(({ id }) => id === source.part)?.address;
+  const fix =
+    source.layout.stamp === current?.stamp
+      ? "restore it to that part's own address"
+      : "the mix has changed since, so restore it to a new directory and apply what you need";
+  const part = address === undefined ? "one store of the mix" : `the part ${address}`;
+  refuse(`the snapshot has only ${part}, and would empty the others: ${fix}`);
+}
+
+/**
+ * Gives the target of a restore the source's record, because it is then a copy of that part. In
+ * between it has none, so that half a restore passes for neither.
+ */
+export async function restoreWithRecord(
+  target: Part,
+  record: MixRecord | undefined,
+  restore: () => Promise<void>,
+): Promise<void> {
+  const { slot } = target;
+  await target.read();
+  if (record === undefined || !slot.isUsable || keepsRecord(target, record)) return restore();
+  const { body } = slot;
+  await slot.remove();
+  try {
+    await restore();
+  } catch (error) {
+    if (body !== undefined && BackendError.from(error).outcome === "none") await slot.write(body);
+    throw error;
+  }
+  await slot.write(encodeRecord(record));
+}
+
+/** A part that is filled from another mix, as for a staging copy, stays a part of its own. */
+function keepsRecord({ record, key }: Part, source: MixRecord): boolean {
+  if (stateOf(record) === stateOf(source)) return true;
+  const sourceMixes = new Set(membershipsOf(source).map(({ layout }) => layout?.mix));
+  return membershipsOf(record).some(
+    ({ layout }) =>
+      !sourceMixes.has(layout?.mix) && layout?.parts.some(({ keys }) => keys.includes(key)),
+  );
+}

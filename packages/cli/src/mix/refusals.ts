@@ -1,0 +1,147 @@
+/** Says why a mix is refused, how to undo the mistake, and what going on would lose. */
+
+import { BackendError, formatReference, type ResourceRef } from "@engenho/sdk";
+import { shellWord } from "../terminal/shell-word.ts";
+import type { Parts } from "./parts.ts";
+import type { Match, Member } from "./rules/compare.ts";
+import type { Decision } from "./rules/decide.ts";
+import { argumentFor, findProblems, type Problem } from "./rules/problems.ts";
+
+const maxListed = 10;
+
+export function refuse(reason: string): never {
+  throw new BackendError("conflict", reason, { verb: "open" });
+}
+
+/** One line with every problem of the decision, and one `forget` that accepts them all. */
+export function describeProblems(parts: Parts, decision: Decision): string {
+  const { problems } = decision;
+  const clauses = problems.flatMap((one) => describe(parts, decision, one) ?? []);
+  const isLoss = problems.some(({ code }) => ["missing", "old", "restoring"].includes(code));
+  if (isLoss && findProblems(decision, true).length === 0) {
+    const command = `engenho restore ${shellWord(parts.face.address)} SNAPSHOT --replace`;
+    clauses.push(`${command} replaces all parts with a snapshot`);
+  }
+  const actions = problems.flatMap((one) => preparationFor(one) ?? []);
+  const accepted = problems.flatMap((one) => argumentFor(one) ?? []);
+  if (accepted.length > 0) {
+    const losses = problems.flatMap((one) => lossOf(one) ?? []).join(", and ");
+    actions.push(`run ${forgetCommand(parts, accepted)}, which ${losses}`);
+  }
+  if (actions.length > 0) clauses.push(`to go on anyway, ${actions.join(", then ")}`);
+  return clauses.join("; ");
+}
+
+export function forgetCommand({ face }: Parts, args: readonly string[]): string {
+  return `engenho forget ${[face.address, ...new Set(args)].map(shellWord).join(" ")}`;
+}
+
+export function describeSharing({ store, others }: Member): string {
+  const theirs = others.flatMap(({ part, layout }) =>
+    (layout?.parts ?? []).filter(({ id }) => id !== part).map(({ address }) => address),
+  );
+  const beside = theirs.length > 0 ? ` (with its part ${theirs.join(", ")})` : "";
+  return `another cluster file also uses ${store.address}${beside}, so moves and restores are refused: correct this file's addresses, or give that file a copy of its own`;
+}
+
+/** Where the part was recorded. In a copied project, both have the same relative address. */
+export function originalOf({ part, store }: Match): string {
+  return store?.address === part.address ? (part.keys.at(-1) ?? "") : part.address;
+}
+
+/** What `engenho forget` gives up for a problem. */
+export function lossOf(problem: Problem): string | undefined {
+  switch (problem.code) {
+    case "missing":
+      return `gives up the resources of ${problem.match.part.address}, so that a garbage collector deletes what only they owned`;
+    case "old":
+    case "copy":
+      return `gives up every change since the copy ${problem.match.store?.address} was made`;
+    case "taken":
+    case "shared":
+      return `takes ${problem.member.store.address} away from the other mix`;
+    case "twin":
+    case "former":
+    case "unknown":
+      return `adds all resources of ${problem.member.store.address} to the mix, even ones that it has deleted`;
+    case "outdated":
+      return "changes the routes back and stops the servers that have the current ones";
+    case "restoring":
+      return "accepts the parts as the restore has left them";
+    case "stale":
+    case "rerouted":
+    case "misplaced":
+    case "unmoved":
+      break;
+  }
+  return undefined;
+}
+
+function describe(parts: Parts, decision: Decision, problem: Problem): string | undefined {
+  switch (problem.code) {
+    case "missing":
+      return describeMissing(parts, decision, problem.match);
+    case "old":
+      return `${problem.match.store?.address} is an old copy of the part ${problem.match.part.address}, so it may lack resources or have deleted ones: use the current one`;
+    case "copy": {
+      const state = problem.match.original === "locked" ? "is in use" : "has other content";
+      return `${problem.match.store?.address} is a copy of the part ${originalOf(problem.match)}, which ${state}: use the original, or stop its writers and copy it again`;
+    }
+    case "taken":
+      return `${problem.member.store.address} is a part of another mix: use a store of its own for each mix`;
+    case "twin": {
+      const { store, membership } = problem.member;
+      const part = decision.matches.find((one) => one.part.id === membership?.part)?.store;
+      return `${store.address} and ${part?.address} are one store, or copies of one: name only ${part?.address}`;
+    }
+    case "former":
+      return `the mix has gone on without ${problem.member.store.address}, so its resources are out of date or another store's: remove it from the file, or use an empty store`;
+    case "unknown":
+      return `${problem.member.store.address} has resources of other routes and is not known as a part, so it may be another store: use an empty one`;
+    case "stale":
+      return `${problem.member.store.address} holds resources that the mix reads from another part: ${listOf(problem.refs)}`;
+    case "shared":
+      return describeSharing(problem.member);
+    case "outdated":
+      return "another cluster file has replaced these routes: use that file";
+    case "rerouted":
+      return decision.layout === undefined
+        ? "the parts have been emptied or replaced: run engenho doctor on the cluster file"
+        : "another command has changed the routes: start again with its cluster file";
+    case "restoring":
+      return "a restore has not finished, so the parts may not match: wait for it, or repeat it if it was interrupted";
+    case "misplaced":
+    case "unmoved":
+      break;
+  }
+  return undefined;
+}
+
+function describeMissing(parts: Parts, { layout, file }: Decision, { part, store }: Match): string {
+  const isLastWriter = layout?.writer === file.writer;
+  if (store === undefined) {
+    // Retiring the part through any other file could empty a mix that is in use.
+    const fix = isLastWriter
+      ? `move its resources with retired: [${JSON.stringify(part.address)}]`
+      : "use the cluster file that has it";
+    return `the part ${part.address} is no longer in the file: correct its address, or ${fix}`;
+  }
+  const absence = parts.all.find(({ address }) => address === store.address)?.absence;
+  const failure = absence?.code === "internal" ? ` (${absence.reason})` : "";
+  const elsewhere = part.keys.includes(store.key)
+    ? ""
+    : `, or use other stores if another cluster file has it at ${part.keys.at(-1)}`;
+  return `the part ${store.address} is missing, emptied or replaced${failure}: mount its disk or bring back its data${elsewhere}`;
+}
+
+/** What has to happen before `engenho forget` can go on. */
+function preparationFor(problem: Problem): string | undefined {
+  if (problem.code === "misplaced") return 'set misplaced: "move"';
+  if (problem.code !== "stale") return undefined;
+  return `save those resources and delete them in ${problem.member.store.address}`;
+}
+
+function listOf(refs: readonly ResourceRef[]): string {
+  const more = refs.length > maxListed ? `, and ${refs.length - maxListed} more` : "";
+  return `${refs.slice(0, maxListed).map(formatReference).join(", ")}${more}`;
+}

@@ -1,0 +1,161 @@
+/** Compares the stores and routes of a file with the recorded ones. */
+
+import { isDeepStrictEqual } from "node:util";
+import type { Facts, Original, Store } from "./facts.ts";
+import { findLayout, isAtKey, membershipOf, type Role, roleOf } from "./find-layout.ts";
+import {
+  isOfPart,
+  type Layout,
+  lists,
+  type Membership,
+  type RecordedPart,
+  type RecordedRoute,
+  stampOf,
+} from "./layout.ts";
+
+/** A recorded part, and the store that the file names for it. */
+export interface Match {
+  readonly part: RecordedPart;
+  readonly store: Store | undefined;
+  /** Undefined if the store is sound. A `copy` differs from its original, or that is in use. */
+  readonly fault: "missing" | "old" | "copy" | undefined;
+  /** Whether the store is at the part's recorded location, or all parts have moved together. */
+  readonly isInPlace: boolean;
+  /** Whether the store has the part's id at another location. */
+  readonly isCopy: boolean;
+  /** For a copy: the part at its recorded location, unless it is gone. */
+  readonly original: Original | undefined;
+}
+
+/** A store of the file. */
+export interface Member {
+  readonly store: Store;
+  readonly role: Role;
+  /** The id that it has, or will get. */
+  readonly id: string;
+  readonly keepsRecord: boolean;
+  readonly membership: Membership | undefined;
+  /** Its memberships as a part of other mixes. */
+  readonly others: readonly Membership[];
+  readonly match: Match | undefined;
+}
+
+export interface Comparison extends Pick<Facts, "file" | "conflicts"> {
+  /** Undefined if the mix has no records yet. */
+  readonly layout: Layout | undefined;
+  readonly matches: readonly Match[];
+  readonly members: readonly Member[];
+  /** The file's routes, as they would be recorded. */
+  readonly routes: readonly RecordedRoute[];
+  readonly changesRoutes: boolean;
+  readonly hasMisplaced: boolean;
+  /** False if the lock of a directory keeps every other process out of the mix. */
+  readonly isShared: boolean;
+}
+
+/** @param nonce Makes the ids of new parts. */
+export function compare(facts: Facts, nonce: string): Comparison {
+  const { file, stores, conflicts } = facts;
+  const layout = findLayout(file, stores);
+  const matches = layout === undefined ? [] : matchParts(layout, facts);
+  const members = stores.map((store, index): Member => {
+    const match = matches.find((one) => one.store === store);
+    const isKnownByAddress = match?.part.hasRecord === false && match.fault === undefined;
+    return {
+      store,
+      role: roleOf(file, store),
+      id: match?.part.id ?? unlistedId(store, stores, layout) ?? `${nonce}-${index}`,
+      keepsRecord: store.keeps === "records" && !isKnownByAddress,
+      membership: membershipOf(store, layout),
+      others: otherMemberships(store, layout),
+      match,
+    };
+  });
+  const routes = file.routes.map(({ store: address, ...selector }) => {
+    const member = members.find(({ store }) => store.address === address);
+    return { ...selector, part: member?.role === "essential" ? member.id : null };
+  });
+  const isLocked = matches.some(
+    ({ store, fault, original }) => store?.isShared === false && !fault && !original,
+  );
+  return {
+    file,
+    conflicts,
+    layout,
+    matches,
+    members,
+    routes,
+    changesRoutes: layout !== undefined && !isDeepStrictEqual(routes, layout.routes),
+    hasMisplaced: stores.some(({ hasMisplaced }) => hasMisplaced),
+    isShared: !isLocked && members.some(({ store, match }) => store.isShared || match?.original),
+  };
+}
+
+export function otherMemberships(store: Store, layout: Layout | undefined): readonly Membership[] {
+  return store.memberships.filter((one) => isOfPart(one) && one.layout?.mix !== layout?.mix);
+}
+
+/**
+ * The id of a store that is about to join, so that processes which start together agree on it. An
+ * id that comes with a layout is not used again, because copies of the store have it too.
+ */
+function unlistedId(
+  store: Store,
+  stores: readonly Store[],
+  layout: Layout | undefined,
+): string | undefined {
+  const membership = membershipOf(store, layout);
+  if (membership?.layout !== null || lists(layout, membership.part)) return undefined;
+  const owners = stores.filter((one) => membershipOf(one, layout)?.part === membership.part);
+  return owners.length === 1 ? membership.part : undefined;
+}
+
+function matchParts(layout: Layout, { stores, originals }: Facts): readonly Match[] {
+  const byId = layout.parts.map((part) => {
+    const copies = stores.filter((store) => membershipOf(store, layout)?.part === part.id);
+    return copies.find((store) => isAtKey(store, part)) ?? copies[0];
+  });
+  const others = stores.filter((store) => !byId.includes(store));
+  // A copy of all parts is a mix of its own, and leaves the originals alone.
+  const hasMovedWhole =
+    byId.some((store) => store !== undefined) &&
+    layout.parts.every((part, index) => !isAtKey(byId[index], part));
+  return layout.parts.map((part, index) => {
+    const store =
+      byId[index] ?? others.find((one) => isAtKey(one, part) || one.address === part.address);
+    const isInPlace = isAtKey(store, part) || hasMovedWhole;
+    const isCopy = byId[index] !== undefined && !isInPlace;
+    const candidates = isCopy ? part.keys.flatMap((key) => originals.get(key) ?? []) : [];
+    const original =
+      candidates.find((one) => typeof one === "object" && isLive(one.store, part, layout)) ??
+      candidates.find((one) => typeof one === "string");
+    const fault = faultOf(store, part, layout, original);
+    return { part, store, fault, isInPlace, isCopy, original };
+  });
+}
+
+function faultOf(
+  store: Store | undefined,
+  part: RecordedPart,
+  layout: Layout,
+  original: Original | undefined,
+): Match["fault"] {
+  if (store?.exists !== true) return "missing";
+  if (!part.hasRecord || store.hasDamagedRecord) return undefined;
+  const membership = membershipOf(store, layout);
+  if (membership?.part !== part.id) return "missing";
+  if (!isCurrent(membership, layout)) return "old";
+  const differs = typeof original === "object" && original.differs;
+  return differs || original === "locked" ? "copy" : undefined;
+}
+
+/** Whether other files may be using this store as the part. */
+function isLive(store: Store, part: RecordedPart, layout: Layout): boolean {
+  const membership = membershipOf(store, layout);
+  if (membership?.part !== part.id) return false;
+  return isCurrent(membership, layout) || (membership.layout?.generation ?? 0) > layout.generation;
+}
+
+function isCurrent(membership: Membership, { stamp, replaces }: Layout): boolean {
+  return [stamp, ...replaces].includes(stampOf(membership));
+}

@@ -1,0 +1,146 @@
+/** Finds every reason for which a writer is refused. */
+
+import { isDeepStrictEqual } from "node:util";
+import { referenceKey, type ResourceRef } from "@engenho/sdk";
+import type { Comparison, Match, Member } from "./compare.ts";
+import type { MixFile } from "./facts.ts";
+import { expendableKinds, type Layout, lists, routeOf, unknownPart } from "./layout.ts";
+
+/** Why a store that is not a recorded part cannot simply become one. */
+type Unfit = "taken" | "twin" | "former" | "unknown";
+
+export type Problem =
+  | { readonly code: NonNullable<Match["fault"]>; readonly match: Match }
+  | { readonly code: Unfit | "shared"; readonly member: Member }
+  | { readonly code: "stale"; readonly member: Member; readonly refs: readonly ResourceRef[] }
+  | { readonly code: "outdated" | "rerouted" | "misplaced" | "unmoved" | "restoring" };
+
+/** The argument of `engenho forget` that accepts a problem, if there is one. */
+export function argumentFor(problem: Problem): string | undefined {
+  if (problem.code === "outdated") return "--routes";
+  if (problem.code === "restoring") return "--restore";
+  if ("match" in problem) return problem.match.part.address;
+  return "member" in problem && problem.code !== "stale" ? problem.member.store.address : undefined;
+}
+
+/** The note which says that a file's text has written to the mix. */
+export function noteOf({ digest }: MixFile): string {
+  return `file ${digest}`;
+}
+
+export function findProblems(comparison: Comparison, isRestore: boolean): readonly Problem[] {
+  const { layout, matches, members, hasMisplaced } = comparison;
+  const problems: Problem[] = isOutdated(comparison) ? [{ code: "outdated" }] : [];
+  const refilled = isRestore ? matches.filter((match) => canRefill(comparison, match)) : [];
+  for (const match of matches)
+    if (match.fault && !refilled.includes(match)) problems.push({ code: match.fault, match });
+  let hasUnasked = false;
+  for (const member of members) {
+    const isRefilled = member.match !== undefined && refilled.includes(member.match);
+    const stale = new Set(isRefilled ? [] : staleResources(comparison, member, isRestore));
+    // The other problems are those that remain once the stale resources have been deleted.
+    const holds = member.store.holds.filter((ref) => !stale.has(ref));
+    const unfit = layout && unfitness(comparison, member, holds, layout);
+    if (unfit !== undefined) problems.push({ code: unfit, member });
+    else if (member.others.length > 0 && (hasMisplaced || isRestore))
+      problems.push({ code: "shared", member });
+    if (stale.size > 0) problems.push({ code: "stale", member, refs: [...stale] });
+    hasUnasked ||= !isRefilled && needsConsent(comparison, member, holds);
+  }
+  if (layout?.unfinished === "restore" && !isRestore) problems.push({ code: "restoring" });
+  if (hasUnasked) problems.push({ code: "misplaced" });
+  return problems;
+}
+
+/** A replica that is restarted with its old file must not change the routes back. */
+function isOutdated(comparison: Comparison): boolean {
+  const { file, layout, members, routes, changesRoutes, isShared } = comparison;
+  if (!layout || !changesRoutes || !isShared || layout.writer === file.writer) return false;
+  const nameless = (some: Layout["routes"]): Layout["routes"] =>
+    some.map((one) =>
+      one.part === null || lists(layout, one.part) ? one : { ...one, part: unknownPart },
+    );
+  const isFiles = (some: Layout["routes"]): boolean =>
+    isDeepStrictEqual(nameless(some), nameless(routes));
+  // Version 1 kept the route of a forgotten part until the next start.
+  if (isFiles(layout.routes)) return false;
+  return (
+    members.some(({ store }) => store.notes.includes(noteOf(file))) ||
+    layout.earlierRoutes.some(isFiles)
+  );
+}
+
+/** A restore through a second cluster file must not replace a part of the first. */
+function canRefill({ file, layout }: Comparison, match: Match): boolean {
+  const { store, fault, isInPlace, original } = match;
+  if (fault === undefined || original === "locked") return false;
+  // A restore does not write to a retired store, so its content would stay behind.
+  if (store?.isEmpty === false && file.retired.includes(store.address)) return false;
+  return isInPlace || fault === "copy" || layout?.writer === file.writer;
+}
+
+function unfitness(
+  { file }: Comparison,
+  member: Member,
+  holds: readonly ResourceRef[],
+  layout: Layout,
+): Unfit | undefined {
+  const { store, role, match, membership, others } = member;
+  if (others.length > 0 && (match === undefined || match.fault === "missing")) return "taken";
+  if (match !== undefined || store.keeps === "nothing") return undefined;
+  if (lists(layout, membership?.part))
+    return membership?.layout?.stamp === layout.stamp ? "twin" : "former";
+  if (holds.every(({ kind }) => expendableKinds.has(kind))) return undefined;
+  if (membership?.layout || layout.formerAddresses.includes(store.address)) return "former";
+  const wouldLose = holds.some((ref) => isRoutedAway(file, member, ref));
+  return wouldLose && role !== "retired" ? "unknown" : undefined;
+}
+
+/** What a store holds although the mix has been reading it from another, sound one. */
+function staleResources(
+  { file, layout, matches, conflicts }: Comparison,
+  member: Member,
+  isRestore: boolean,
+): readonly ResourceRef[] {
+  if (layout === undefined) return [];
+  const isLost = (match: Match | undefined): boolean =>
+    match?.fault === "old" || match?.fault === "missing";
+  const sound = matches.filter((match) => !isLost(match));
+  const hasOtherHome = (ref: ResourceRef): boolean =>
+    sound.some((one) => one !== member.match && one.part.id === routeOf(layout.routes, ref)?.part);
+  if (!isLost(member.match)) {
+    // Between parts that are marked for a move or restore, the copy in the source wins.
+    const isMarked = member.match !== undefined && (isRestore || layout.unfinished !== null);
+    if (isMarked || conflicts.size === 0) return [];
+    return member.store.holds.filter(
+      (ref) => conflicts.has(referenceKey(ref)) && hasOtherHome(ref),
+    );
+  }
+  // An old copy may also hold what has been deleted since.
+  const groupOf = ({ kind, namespace = "" }: ResourceRef): string => `${kind}/${namespace}`;
+  const soundGroups = new Set(sound.flatMap(({ store }) => store?.holds.map(groupOf) ?? []));
+  return member.store.holds.filter(
+    (ref) =>
+      hasOtherHome(ref) ||
+      // During a move, the record does not say which part a resource has come from.
+      (layout.unfinished !== null &&
+        (soundGroups.has(groupOf(ref)) || isRoutedAway(file, member, ref))),
+  );
+}
+
+/** Whether resources have to leave the store, although neither the file nor the records say so. */
+function needsConsent(
+  { file, layout, changesRoutes }: Comparison,
+  member: Member,
+  holds: readonly ResourceRef[],
+): boolean {
+  const { store, role } = member;
+  if (!store.hasMisplaced || file.misplaced === "move" || role === "retired") return false;
+  if (layout?.unfinished && !changesRoutes) return false;
+  if (holds.length === store.holds.length) return true;
+  return holds.some((ref) => isRoutedAway(file, member, ref));
+}
+
+function isRoutedAway({ routes }: MixFile, { store }: Member, ref: ResourceRef): boolean {
+  return routeOf(routes, ref)?.store !== store.address;
+}

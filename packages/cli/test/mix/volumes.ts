@@ -1,0 +1,105 @@
+/**
+ * A plugin for `vol:NAME`: stores in memory, whose clients a test can pause or kill at any write.
+ * Names that start with `dir` are locked like directories. The others are shared, and their handles
+ * never poll, so that they learn of other writers only through their own calls.
+ */
+
+import {
+  BackendError,
+  type BackendPlugin,
+  createBackend,
+  type Expected,
+  referenceKey,
+  type ResourceRef,
+  type StoreChange,
+  type StoredEntry,
+  withPolling,
+  wrapBackend,
+} from "@engenho/sdk";
+
+export interface Volume {
+  readonly entries: Map<string, StoredEntry>;
+  readonly log: { position: bigint; changes: StoreChange[] }[];
+  isLocked?: boolean;
+  /** The number of requests that it has received. */
+  requests: number;
+}
+
+/** Called before and after each write of one client. It may wait, or throw. */
+export type OnWrite = (ref: ResourceRef, isDone: boolean) => Promise<void>;
+
+// The command and the test each load this module, so the state cannot be in it.
+const globals = globalThis as {
+  testVolumes?: { volumes: Map<string, Volume>; clients: Map<string, OnWrite> };
+};
+export const { volumes, clients } = (globals.testVolumes ??= {
+  volumes: new Map<string, Volume>(),
+  clients: new Map<string, OnWrite>(),
+});
+
+export const environment = { ENGENHO_BACKENDS: `vol=${import.meta.filename}` };
+
+export function copyOf(volume: Volume | undefined): Volume {
+  return { entries: new Map(volume?.entries), log: [], requests: 0 };
+}
+
+export const plugin: BackendPlugin = {
+  version: 1,
+  parse: (address, context) => ({
+    key: address,
+    async open({ create, defaultNamespace }) {
+      // What follows `@` is another spelling of the same store.
+      const name = address.replace(/@.*/, "");
+      if (name === context.environment["UNREACHABLE"])
+        throw new BackendError("unavailable", "down");
+      if (create && !volumes.has(name)) volumes.set(name, copyOf(undefined));
+      const volume = volumes.get(name);
+      if (volume === undefined) throw new BackendError("not_found", "there is no such store");
+      if (volume.isLocked) throw new BackendError("locked", "the store is in use");
+      const isShared = !name.startsWith("vol:dir");
+      volume.isLocked = !isShared;
+      const driver = driverOf(volume, clients.get(context.environment["CLIENT"] ?? ""));
+      const log = {
+        pollMs: Infinity,
+        latest: async () => (volume.requests++, BigInt(volume.log.length)),
+        readAfter: async (after: bigint) => (volume.requests++, volume.log.slice(Number(after))),
+      };
+      const store = await createBackend(isShared ? withPolling(driver, log) : driver, {
+        name: "vol",
+        defaultNamespace,
+        idleSyncMs: Infinity,
+        capabilities: { durability: "process", sharing: isShared ? "shared" : "exclusive" },
+      });
+      // With other capabilities, it looks like a backend that is not built on the SDK.
+      const capabilities = { ...store.capabilities };
+      return name.startsWith("vol:plain") ? wrapBackend(store, { capabilities }) : store;
+    },
+  }),
+  testing: {
+    scratch: (address, name) => `${address}-${name}`,
+    destroy: async (address) => void volumes.delete(address),
+  },
+};
+
+function driverOf(volume: Volume, onWrite: OnWrite | undefined) {
+  const { entries, log } = volume;
+  async function write(ref: ResourceRef, entry: StoredEntry | undefined, expected: Expected) {
+    await onWrite?.(ref, false);
+    volume.requests++;
+    const key = referenceKey(ref);
+    if (expected !== undefined && expected !== (entries.get(key)?.revision ?? "absent"))
+      throw new BackendError("conflict", "revision mismatch");
+    if (entry === undefined) entries.delete(key);
+    else entries.set(key, entry);
+    const position = BigInt(log.length + 1);
+    log.push({ position, changes: [entry ? { type: "put", entry } : { type: "remove", ref }] });
+    await onWrite?.(ref, true);
+    return { position, previous: position - 1n };
+  }
+  return {
+    load: async () => ({ entries: [...entries.values()], position: BigInt(log.length) }),
+    put: (entry: StoredEntry, expected: Expected) => write(entry.ref, entry, expected),
+    remove: (ref: ResourceRef, expected: Expected) => write(ref, undefined, expected),
+    close: async () => void (volume.isLocked = false),
+  };
+}
