@@ -57,7 +57,7 @@ test("every subcommand and option is there", { timeout }, async () => {
   }
 });
 
-test.for(["second", "third", "fourth"])(
+test.for(["second", "third", "fourth", "fifth"])(
   "the %s release's flags are offered",
   { timeout },
   async (release) => {
@@ -103,6 +103,18 @@ test("the fourth release's withPolling driver is conformant", { timeout }, async
   const program = "node_modules/@engenho/conformance/dist/cli/bin.js";
   const subject = ["sqlite:./polled.db", "--backend", "sqlite=./fourth/programs/plugin.ts"];
   await expectToRun("node", [program, ...subject, ...suiteShare(), ...quickMode]);
+});
+
+test("the fifth release's batchWrites driver is conformant", { timeout }, async () => {
+  const program = "node_modules/@engenho/conformance/dist/cli/bin.js";
+  const subject = ["my-backend:./batched.db", "--backend", "my-backend=./fifth/programs/plugin.ts"];
+  await expectToRun("node", [program, ...subject, ...suiteShare(), ...quickMode]);
+});
+
+test("the fifth release's list of known failures still covers its bug", { timeout }, async () => {
+  const program = "node_modules/@engenho/conformance/dist/cli/bin.js";
+  const args = readFileSync(releaseDirectory("fifth/data/known-failure.json"), "utf8");
+  await expectToRun("node", [program, "./fifth/programs/known-bug.ts", ...JSON.parse(args)]);
 });
 
 test("the programs' own tests pass", { timeout }, async () => {

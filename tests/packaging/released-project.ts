@@ -38,6 +38,8 @@ export async function makeReleasedProject(
     "third/programs",
     "fourth/exports",
     "fourth/programs",
+    "fifth/exports",
+    "fifth/programs",
   ])
     cpSync(releaseDirectory(folder), join(directory, folder), { recursive: true });
 }

@@ -12,7 +12,7 @@ import { releaseDirectory } from "./released-project.ts";
  * Each entry point's module must be assignable to its released type. An option or Driver method
  * that became required fails this, and so does a result type that became wider.
  */
-test.each(["first", "second", "third", "fourth"])(
+test.each(["first", "second", "third", "fourth", "fifth"])(
   "entry points have the types of the %s release",
   async (name) => {
     const directory = await mkdtemp(join(tmpdir(), "engenho-released-types-"));

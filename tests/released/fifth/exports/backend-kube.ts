@@ -1,0 +1,5 @@
+export {
+  createKubeBackend,
+  plugin,
+  type KubeBackendOptions,
+} from "@engenho/backend-kube";

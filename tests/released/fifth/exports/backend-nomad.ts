@@ -1,0 +1,5 @@
+export {
+  createNomadBackend,
+  plugin,
+  type NomadBackendOptions,
+} from "@engenho/backend-nomad";

@@ -1,0 +1,6 @@
+export {
+  createPostgresBackend,
+  plugin,
+  postgresSchemaSql,
+  type PostgresBackendOptions,
+} from "@engenho/backend-postgres";

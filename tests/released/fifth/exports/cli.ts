@@ -1,0 +1,5 @@
+export {
+  openStore,
+  type OpenOptions,
+  type PluginSources,
+} from "@engenho/cli";

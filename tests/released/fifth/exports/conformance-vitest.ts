@@ -1,0 +1,4 @@
+export {
+  conformance,
+  type ConformanceOptions,
+} from "@engenho/conformance/vitest";

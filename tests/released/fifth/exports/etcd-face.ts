@@ -1,0 +1,6 @@
+export {
+  createEtcdFace,
+  type EtcdFace,
+  type EtcdFaceOptions,
+  type EtcdFaceTls,
+} from "@engenho/etcd-face";

@@ -1,0 +1,6 @@
+export {
+  fileError,
+  removeFile,
+  replaceFile,
+  type ReplaceFileOptions,
+} from "@engenho/sdk/files";

@@ -1,0 +1,6 @@
+export {
+  openProgramBackend,
+  startProgram,
+  type ProgramOptions,
+  type RunningProgram,
+} from "@engenho/sdk/program";

@@ -1,0 +1,8 @@
+export {
+  StubBackend,
+  kubeApiserverStub,
+  nomadHttpStub,
+  raftStub,
+  supervisedSystemdStub,
+  systemdDbusStub,
+} from "@engenho/sdk/stub";

@@ -1,0 +1,15 @@
+export {
+  backendChannels,
+  followVerbs,
+  followWatches,
+  traceBackend,
+  type TracedError,
+  type TracedVerb,
+  type VerbContext,
+  type VerbListeners,
+  type WatchChannel,
+  type WatchEndMessage,
+  type WatchEventMessage,
+  type WatchListeners,
+  watchChannels,
+} from "@engenho/sdk/tracing";

@@ -1,0 +1,37 @@
+/** Opens a my-backend store. */
+
+import { existsSync } from "node:fs";
+import { DatabaseSync } from "node:sqlite";
+import { BackendError, createBackend, type StoreBackend } from "@engenho/sdk";
+import { createMyBackendDriver, tables } from "./driver.ts";
+
+/** Add what your system needs, such as a URL or a client. */
+export interface MyBackendOptions {
+  /** The database file. */
+  readonly location: string;
+  /** Whether to create a store that does not exist. Default: true. */
+  readonly create?: boolean;
+  /** The namespace of manifests that name none. */
+  readonly defaultNamespace?: string;
+}
+
+/** Opens the store. If opening fails, release every connection before you throw. */
+export async function openMyBackend(options: MyBackendOptions): Promise<StoreBackend> {
+  const { location, create = true, defaultNamespace } = options;
+  if (!create && !existsSync(location))
+    throw new BackendError("not_found", "the store does not exist: check the address");
+  const db = new DatabaseSync(location, { timeout: 10_000 });
+  try {
+    if (create) db.exec(tables);
+  } catch (error) {
+    db.close();
+    throw error;
+  }
+  return await createBackend(createMyBackendDriver(db), {
+    name: "my-backend",
+    defaultNamespace,
+    capabilities: { durability: "process" },
+    // Gives all servers on one store the same resource versions.
+    positions: { of: (revision) => BigInt(revision.slice(0, revision.indexOf("-"))) },
+  });
+}

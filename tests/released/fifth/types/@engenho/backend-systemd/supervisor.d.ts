@@ -1,0 +1,63 @@
+/**
+ * The part of a backend that makes systemd run its resources. There is one for units and one for
+ * Pods.
+ */
+import type { LiveState, LogSelection, ResourceRef, StoredEntry } from "@engenho/sdk";
+import type { InspectUnit } from "./live-unit.ts";
+import type { Manager } from "./manager.ts";
+import type { SystemdHost } from "./systemd-host.ts";
+import type { UnitFiles } from "./unit-files.ts";
+import type { UnitValidator } from "./unit-validator.ts";
+/**
+ * Calls for one resource never overlap, except that `run` may be called while an earlier `remove`
+ * is still waiting.
+ */
+export interface Supervisor {
+    /**
+     * Receives the store's content, and finishes what a crash interrupted. In a read-only store it
+     * changes nothing.
+     *
+     * @param damaged Resources whose records are corrupt. They keep running, because a record may be
+     *   repaired.
+     */
+    open(entries: readonly StoredEntry[], damaged: readonly ResourceRef[]): Promise<void>;
+    /** The restore order: resources that others depend on have a lower number. */
+    orderOf(ref: ResourceRef): number;
+    /**
+     * Returns warnings. For an entry of a snapshot, `restored` has all its entries.
+     * @throws BackendError If the entry cannot be run.
+     */
+    check(entry: StoredEntry, restored?: readonly StoredEntry[]): Promise<readonly string[]>;
+    /** Runs an entry whose record has been written. Returns warnings. */
+    run(entry: StoredEntry): Promise<readonly string[]>;
+    /** Like `run`, for an entry that was applied again without a change. */
+    confirm(entry: StoredEntry): Promise<readonly string[]>;
+    /** Stops a resource whose record has been removed, and resolves when nothing is left of it. */
+    remove(ref: ResourceRef, gracePeriodSeconds?: number): Promise<void>;
+    /** Returns undefined for a resource whose removal has just ended. */
+    live(ref: ResourceRef, isStatusOnly: boolean): Promise<Omit<LiveState, "ref"> | undefined>;
+    logs?(ref: ResourceRef, options: LogSelection, signal: AbortSignal): Promise<AsyncIterable<Uint8Array>>;
+    diagnostics(): Readonly<Record<string, unknown>>;
+    /** Stops waiting for units to stop. */
+    close(): void;
+}
+/** What a supervisor is built from. */
+export interface SupervisorParts {
+    /** The machine's root directory. */
+    readonly root: string;
+    readonly host: SystemdHost;
+    readonly manager: Manager;
+    readonly files: UnitFiles;
+    readonly validator: UnitValidator;
+    readonly inspect: InspectUnit;
+    /** The prefix of all unit names of the store. */
+    readonly prefix: string;
+    /** Whether unit files that are not the store's are overwritten. */
+    readonly adopt: boolean;
+    /** Whether to reload, start and stop units. If false, only files change. */
+    readonly autoReload: boolean;
+    readonly readOnly: boolean;
+    /** How long opening the store waits for the units of deleted resources to stop. */
+    readonly stopTimeoutMs: number;
+}
+//# sourceMappingURL=supervisor.d.ts.map

@@ -1,0 +1,68 @@
+/** The settings of a run, and their defaults. */
+import type { MeasureSlowness } from "./leaks/requirement-scope.ts";
+/** Which scenarios a requirement runs. A scenario is also called a life. */
+export interface LifeSettings {
+    /** The number of random scenarios that follow the scripted ones. */
+    readonly count: number;
+    /** A time budget: keep running scenarios for this many seconds. */
+    readonly seconds: number | undefined;
+    /** Whether quick mode leaves the checks of pages and body sizes at their default size. */
+    readonly keepsLimits?: boolean;
+    /** Replay one scenario with only these steps, as a failure printed them. */
+    readonly only?: string | undefined;
+    /** Run only the scenario with this number, because other workers run the rest. */
+    readonly scenario?: number | undefined;
+}
+/** {@link CheckOptions} with the defaults filled in. */
+export interface CheckSettings {
+    readonly seed: number;
+    readonly timeoutMs: number;
+    readonly measureSlowness: MeasureSlowness;
+    readonly full: boolean;
+    readonly lives: LifeSettings;
+    /** Its default depends on the subject. */
+    readonly maxHandles?: number | undefined;
+}
+/** Options that apply to every requirement of a run. */
+export interface CheckOptions {
+    /** The seed of every random choice. Default: 1, so that runs are repeatable. */
+    readonly seed?: number | undefined;
+    /**
+     * Milliseconds that a check may go without progress: no call settles, no event arrives and no
+     * store opens. Default: 30,000, or 60,000 with `full` or `CI=true`.
+     */
+    readonly timeoutMs?: number | undefined;
+    /**
+     * Called when a timeout expires. Return a description if the machine is overloaded, which makes
+     * the requirement inconclusive, or undefined to fail it. Default: times 100 ms of CPU work.
+     */
+    readonly measureSlowness?: (() => string | undefined) | undefined;
+    /**
+     * Run more random cases and more kill tests. Default: true if the environment has `CI=true`,
+     * unless `thoroughSeconds` is below 10.
+     */
+    readonly full?: boolean | undefined;
+    /**
+     * Seconds for which each stress requirement runs scenarios. Below 10 selects quick mode, which
+     * runs a few small scenarios and finds fewer bugs. Default: every scripted scenario and two
+     * random ones, however long they take.
+     */
+    readonly thoroughSeconds?: number | undefined;
+    /**
+     * Run in quick mode, but check pages and body sizes as a default run does. It has no effect with
+     * `full` or `thoroughSeconds`. Default: false.
+     */
+    readonly quick?: boolean | undefined;
+    /** Replay one scenario. Pass the `life` field of a failed requirement's report. */
+    readonly life?: string | undefined;
+    /**
+     * The most open handles and running hooks at once, over all checks. At least 6. Default: 16, or
+     * no limit for a subject with `steps`.
+     */
+    readonly maxHandles?: number | undefined;
+}
+/** Whether the run is in quick mode. */
+export declare function isQuickMode({ seconds }?: Partial<LifeSettings>): boolean;
+/** Fills in the defaults. */
+export declare function resolveSettings(options: CheckOptions): CheckSettings;
+//# sourceMappingURL=check-settings.d.ts.map

@@ -1,0 +1,62 @@
+/** Attributes callbacks, rejections and handles to a requirement while several run concurrently. */
+import type { CallHistory } from "../history/call-history.ts";
+/**
+ * Describes how overloaded the machine is right now. Returns undefined if it is not, or not enough
+ * to explain why a limit of `limitMs` expired.
+ */
+export type MeasureSlowness = (limitMs?: number) => string | undefined;
+/** A resource that stays alive until it is closed. */
+export interface LiveHandle {
+    /** For messages: `a timer`. */
+    readonly what: string;
+    /** The stack at creation. It is formatted only if the handle leaks. */
+    readonly origin: {
+        readonly stack?: string;
+    };
+    /** For handles whose destruction Node does not report promptly. */
+    readonly isAlive?: () => boolean;
+    readonly timer?: NodeJS.Timeout;
+    /** Node's own object for a socket or pipe. */
+    readonly stream?: {
+        readonly bytesWritten?: number;
+    };
+}
+/** The state of one running requirement, visible to all asynchronous work that it starts. */
+export interface RequirementScope {
+    readonly id: string;
+    /** Milliseconds that its stores may go without progress. */
+    readonly timeoutMs: number;
+    /** Called when a timeout expires, to detect an overloaded machine. */
+    readonly measureSlowness: MeasureSlowness;
+    /** Counts progress: a call settled, an event arrived, or a store opened or took a step. */
+    progress: number;
+    /** The amount of progress that does not count towards the limit for endless output. */
+    excused?: number;
+    /** The calls on its stores, for the trace of a failure. */
+    history?: CallHistory;
+    /** Unhandled rejections and uncaught exceptions. */
+    readonly strayErrors: unknown[];
+    /** The live timers, sockets and other handles created in this scope, by async id. */
+    readonly handles: Map<number | object, LiveHandle>;
+    /** Whether the result is final. Later errors and handles no longer count. */
+    ended: boolean;
+}
+/** Creates the scope for a requirement that is about to run. */
+export declare function createScope(id: string, { timeoutMs, measureSlowness }: Pick<RequirementScope, "timeoutMs" | "measureSlowness">): RequirementScope;
+/** Records progress, which restarts the scope's timeout. */
+export declare function noteProgress(scope?: RequirementScope | undefined): void;
+/** Runs a function so that everything it starts belongs to the scope. */
+export declare function runInScope<T>(scope: RequirementScope, work: () => T): T;
+/** Runs a function outside any scope, so that the runner's own timers are not reported as leaks. */
+export declare function runOutsideScopes<T>(work: () => T): T;
+/** The scope of the calling code, if any. */
+export declare function currentScope(): RequirementScope | undefined;
+/**
+ * Returns the id of the requirement that the calling code runs for, or undefined outside any.
+ * Several requirements run concurrently, so use this to label a subject's log lines.
+ *
+ * @example
+ * console.log(currentRequirement(), "put", ref.name); // CORE-001 put web
+ */
+export declare function currentRequirement(): string | undefined;
+//# sourceMappingURL=requirement-scope.d.ts.map

@@ -1,0 +1,80 @@
+/**
+ * The Kubernetes API of a store, without a port: for use in this process, or in an existing HTTP
+ * server.
+ */
+import type { IncomingMessage, ServerResponse } from "node:http";
+import type { BackendError, StoreBackend } from "@engenho/sdk";
+import type { ApiContext } from "./http/exchange.ts";
+import { type KubeReply, type KubeRequest } from "./http/transport.ts";
+/** Options of {@link createKubeApi}. */
+export interface KubeApiOptions {
+    /**
+     * Refuses to create an object in a namespace that does not exist, as a cluster does. Default:
+     * false.
+     */
+    readonly requireNamespaces?: boolean;
+    /**
+     * Lets a new object keep the uid in its manifest unless another object has it, so that owner
+     * references survive a partial restore. A cluster never does. Default: false.
+     */
+    readonly keepUids?: boolean;
+    /**
+     * Whether terminating Namespaces, definitions, owners and Pods are removed in the background. Set
+     * it to false if you only read. Default: true.
+     */
+    readonly finishDeletions?: boolean;
+    /**
+     * Called with the kind when a client writes one of `workloadKinds` to a store that runs Pods, and
+     * kube-controller-manager is not connected. It is called again only after one has connected and
+     * left.
+     */
+    readonly onMissingController?: (kind: string) => void;
+    /**
+     * Deletes an Event this many milliseconds after its last update. A cluster does so after an hour.
+     * Default: Events are kept.
+     */
+    readonly eventTtlMs?: number;
+    /**
+     * Receives one line for the start and the end of an outage, for each damaged entry, and at most
+     * once a minute for each kind of response from 500 up. Default: nothing is logged.
+     */
+    readonly log?: (line: string) => void;
+    /** Whether `log` also receives a line for each request. Default: false. */
+    readonly logRequests?: boolean;
+    /** Called once if the store has failed for good. Only opening it again helps. */
+    readonly onStoreFailure?: (error: BackendError) => void;
+}
+/** An open Kubernetes API. */
+export interface KubeApi extends AsyncDisposable {
+    /**
+     * A request listener for `http.createServer`. It allows every request: your server must
+     * authenticate clients and refuse requests from web pages.
+     */
+    readonly handle: (request: IncomingMessage, response: ServerResponse) => void;
+    /** Sends a request from within this process. */
+    readonly fetch: (path: string, request?: KubeRequest) => Promise<Response>;
+    /**
+     * Like `fetch`, but waits for the whole body and returns it as text. It is faster, because it
+     * creates no `Response`.
+     */
+    readonly send: (path: string, request?: KubeRequest) => Promise<KubeReply>;
+    /** Ends every watch. The store stays open. Safe to call more than once. */
+    close(): Promise<void>;
+}
+/**
+ * Opens the Kubernetes API of a store.
+ *
+ * @throws TypeError If `eventTtlMs` is not a positive number.
+ * @throws BackendError If the store cannot be watched.
+ * @example
+ * await using api = await createKubeApi(store);
+ * const response = await api.fetch("/api/v1/namespaces/default/pods");
+ * console.log(await response.json());
+ */
+export declare function createKubeApi(backend: StoreBackend, options?: KubeApiOptions): Promise<KubeApi>;
+/** Also returns the parts of the API, which a server needs. */
+export declare function openApi(backend: StoreBackend, options: KubeApiOptions): Promise<{
+    readonly api: KubeApi;
+    readonly context: ApiContext;
+}>;
+//# sourceMappingURL=create-kube-api.d.ts.map

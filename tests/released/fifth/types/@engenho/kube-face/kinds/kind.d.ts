@@ -1,0 +1,46 @@
+/** A resource kind in one API version, as discovery describes it. */
+import type { JsonObject } from "../values/json.ts";
+export interface Kind {
+    /** Empty for the core group. */
+    readonly group: string;
+    readonly version: string;
+    readonly plural: string;
+    readonly singular: string;
+    readonly kind: string;
+    readonly isNamespaced: boolean;
+    readonly shortNames: readonly string[];
+    readonly categories: readonly string[];
+    readonly hasStatus: boolean;
+    readonly hasScale: boolean;
+    /** The API verbs that the kind supports. */
+    readonly verbs: readonly string[];
+    /** This version's entry in the CustomResourceDefinition; undefined for a built-in kind. */
+    readonly custom?: JsonObject;
+    /** The stored CustomResourceDefinition that declares the kind. */
+    readonly definition?: {
+        readonly name: string;
+        readonly spec: JsonObject;
+    };
+    /** Default: the kind followed by `List`. */
+    readonly listKind?: string | undefined;
+    /** The warning for every request, if the version is deprecated. */
+    readonly deprecation?: string | undefined;
+}
+export declare const allVerbs: readonly string[];
+/** False for kinds such as TokenReview, which are requests and are never stored. */
+export declare function isStored({ verbs }: Kind): boolean;
+/**
+ * Whether this is the built-in kind of that name. A custom kind can have the same name in another
+ * group.
+ */
+export declare function isBuiltIn(kind: Kind, name: string): boolean;
+/** `apps/v1`, `v1` */
+export declare function apiVersionOf({ group, version }: Pick<Kind, "group" | "version">): string;
+/** The name used in error messages: `deployments.apps`. */
+export declare function qualifiedName({ group, plural }: Kind): string;
+/**
+ * The kind as a store's references spell it: `Widget.example.com`, but `Deployment` for Kubernetes'
+ * own groups.
+ */
+export declare function storeKind({ group, kind }: Pick<Kind, "group" | "kind">): string;
+//# sourceMappingURL=kind.d.ts.map

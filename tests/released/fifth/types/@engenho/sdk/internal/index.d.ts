@@ -1,0 +1,35 @@
+/**
+ * Helpers that the `@engenho` packages share. This subpath is unstable: any release may change it,
+ * so do not import it.
+ */
+export { readYamlAsTyped } from "../adapters/yaml/read-as-typed.ts";
+export { type Draft as DraftEntry, payloadOf } from "../backend/cache/entry.ts";
+export { CheckedFront, type FailedCall } from "../backend/checked-front.ts";
+export { sharesBytes } from "../backend/cache/shared-bytes.ts";
+export { namespacedKinds } from "../backend/namespaced-kinds.ts";
+export { encodeEnvelopeWithMember, readEnvelopeMember } from "../codec/envelope-member.ts";
+export { skippedKindsOf, withSkippedKinds } from "../codec/skipped-kinds.ts";
+export { clientTlsOptions } from "./client-tls-options.ts";
+export { booleanOfVariable, warnOfIgnoredProxy, warnOfIgnoredVariable, } from "./client-variables.ts";
+export { derivedClusterIp, derivedNodePort, derivedUid } from "./derived-identity.ts";
+export { etcdRecordKinds, isEtcdRecordKind } from "./etcd-record-kinds.ts";
+export { listenError } from "./listen-error.ts";
+export { capabilitiesFor, hasSharedPart, linkToParts, mixRecordKind } from "./mix-parts.ts";
+export * as protobuf from "./protobuf/index.ts";
+export type { Draft, Message } from "./protobuf/message.ts";
+export { type OptionalMethod, optionalMethods } from "../contract/optional-methods.ts";
+export { readFileOfVariable } from "./read-file-of-variable.ts";
+export { isServerUrl, isWildcardHost } from "./server-url.ts";
+export { shellQuote } from "./shell-quote.ts";
+export { tryLock } from "./try-lock.ts";
+export { unitGroup, type UnitKindName, unitKindNames } from "./unit-kinds.ts";
+export { UsageError } from "./usage-error.ts";
+export { visible } from "./visible.ts";
+export { withoutUndefined } from "./without-undefined.ts";
+export { settledWithin } from "../backend/async/timeout.ts";
+export { unlessAborted } from "../backend/async/unless-aborted.ts";
+export { SharedCall } from "../backend/async/shared-call.ts";
+export { WriteQueue } from "../backend/writes/write-queue.ts";
+export { TimeSlices } from "../backend/async/time-slices.ts";
+export { type AnsweredRequest, isHealthPath, Monitor, type MonitorOptions, } from "./monitor/monitor.ts";
+//# sourceMappingURL=index.d.ts.map

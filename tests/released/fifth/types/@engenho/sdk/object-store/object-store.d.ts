@@ -1,0 +1,40 @@
+/** The interface that a backend author implements for an object store. */
+/**
+ * The objects of one store, such as those under one prefix of a bucket. Keys have up to 80
+ * lower-case letters, digits, `.` and `-`. Every call must see the effect of all calls that
+ * finished before it.
+ *
+ * The SDK gives each call a time limit and repeats it after an error, so a client library may
+ * resend requests too. Throw a `BackendError` such as `permission_denied` if repeating cannot help.
+ */
+export interface ObjectStore {
+    /** Returns the keys that sort after `after`. It may also return others, which are ignored. */
+    list(after: string, signal: AbortSignal): Promise<KeyPage>;
+    /** Returns an object's bytes, or undefined if it does not exist. */
+    get(key: string, signal: AbortSignal): Promise<Uint8Array | undefined>;
+    /**
+     * Stores an object atomically and durably, unless its key exists. Returns false if it does, and
+     * then changes nothing.
+     */
+    create(key: string, bytes: Uint8Array, signal: AbortSignal): Promise<boolean>;
+    /** Removes up to 1,000 objects, in any order. A missing one is not an error. */
+    remove(keys: readonly string[], signal: AbortSignal): Promise<void>;
+    /** Releases the client. Called once, also if opening fails. */
+    close?(): Promise<void> | void;
+    /**
+     * The largest object that the system can store, in bytes; at least 65,536. A manifest can be 36
+     * KiB smaller than that. Default: no limit.
+     */
+    readonly maxObjectBytes?: number | undefined;
+}
+/** The result of {@link ObjectStore.list}. */
+export interface KeyPage {
+    /** The keys, without the store's prefix. */
+    readonly keys: readonly string[];
+    /**
+     * Whether more keys follow. If so, `keys` must be the first ones, at least one, and `list` is
+     * called again. Default: false.
+     */
+    readonly more?: boolean | undefined;
+}
+//# sourceMappingURL=object-store.d.ts.map
