@@ -36,7 +36,9 @@ describe.skipIf(onMysql.server === undefined)("on a real MySQL", () => {
     database = await startMysql(await findServer(mysql), ["--tls-version="]);
   });
   afterAll(() => database.close());
-  beforeEach(async () => void (await database.sql("DROP DATABASE shop; CREATE DATABASE shop")));
+  beforeEach(async () => {
+    await database.sql("SET GLOBAL read_only = OFF; DROP DATABASE shop; CREATE DATABASE shop");
+  });
 
   test("a read creates nothing", async () => {
     for (const options of [{ create: false }, { readOnly: true }]) {

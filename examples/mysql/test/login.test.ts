@@ -13,7 +13,7 @@ afterAll(() => rmSync(directory, { recursive: true }));
 const cert = join(directory, "server.crt");
 const key = join(directory, "server.key");
 
-for (const { name, plugin, server, start } of systems) {
+for (const { name, plugin, server, start, createHolder } of systems) {
   describe.skipIf(server === undefined)(`on ${name}`, () => {
     let database: Database;
     beforeAll(async () => {
@@ -43,6 +43,13 @@ for (const { name, plugin, server, start } of systems) {
     test("a certificate for another name is refused", async () => {
       const address = `${database.address.replace("127.0.0.1", "localhost")}?tls=true&ca=${cert}`;
       await expect(open(plugin, address)).rejects.toThrow(/does not match/);
+    });
+
+    test("a client certificate reaches the server", async () => {
+      await database.sql(createHolder);
+      const address = `${database.address.replace(/\w+@/, "holder@")}?store=held&tls&ca=${cert}`;
+      await expect(open(plugin, address)).rejects.toMatchObject({ code: "permission_denied" });
+      await put(await open(plugin, `${address}&cert=${cert}&key=${key}`), "a");
     });
 
     test("a missing database is not_found", async () => {

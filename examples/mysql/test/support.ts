@@ -32,6 +32,8 @@ interface System {
   readonly name: string;
   readonly plugin: SqlPlugin;
   readonly server: FoundServer | undefined;
+  /** SQL that creates the user `holder`, who needs a client certificate. */
+  readonly createHolder: string;
   /** Without the paths of a certificate and its key, the server has its default settings. */
   readonly start: (server: FoundServer, tls?: { cert: string; key: string }) => Promise<Database>;
 }
@@ -40,17 +42,33 @@ export const onMysql: System = {
   name: "MySQL",
   plugin: mysqlPlugin,
   server: await serverForTests(mysql),
+  createHolder: "CREATE USER holder@localhost REQUIRE X509; GRANT ALL ON *.* TO holder@localhost",
   start: (server, tls) =>
-    startMysql(server, tls && [`--ssl-cert=${tls.cert}`, `--ssl-key=${tls.key}`]),
+    startMysql(
+      server,
+      tls && [`--ssl-ca=${tls.cert}`, `--ssl-cert=${tls.cert}`, `--ssl-key=${tls.key}`],
+    ),
 };
 
 export const onPostgres: System = {
   name: "PostgreSQL",
   plugin: postgresPlugin,
   server: await serverForTests(postgres),
+  createHolder: "CREATE USER holder SUPERUSER",
   async start(server, tls) {
-    const settings = tls ? { ssl: "on", ssl_cert_file: tls.cert, ssl_key_file: tls.key } : {};
-    const database = await startPostgres(server, { settings });
+    const options = tls && {
+      settings: {
+        ssl: "on",
+        ssl_ca_file: tls.cert,
+        ssl_cert_file: tls.cert,
+        ssl_key_file: tls.key,
+      },
+      hostRules: [
+        "hostssl all holder all trust clientcert=verify-ca",
+        "host all postgres all trust",
+      ],
+    };
+    const database = await startPostgres(server, options);
     return { ...database, socketPath: `${database.socketDirectory}/.s.PGSQL.${database.port}` };
   },
 };

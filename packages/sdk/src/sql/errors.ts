@@ -28,7 +28,7 @@ export class SqlError extends BackendError {
     );
     const meaning = (listed?.[0] ?? "other") as Meaning;
     // An AggregateError, from a name with several addresses, has no message.
-    const problem = message || code || String(error);
+    const problem = String(message || code || error).replace(/\.$/, "");
     // Clients attach the statement's values to their errors, and those may be Secrets.
     const cause = Object.assign(new Error(problem), { code, errno, stack });
     const [errorCode, advice] = translations[meaning];
