@@ -83,6 +83,11 @@ test.each([
   expect(judgeAll(facts, ["CORE-082"]).map(outcomeOf)).toEqual(["known-failure", outcome]);
 });
 
+test("a known failure does not hide that another part was stopped", () => {
+  const facts: Facts = [["T-2", [first(wrong("T-1")), { ...stoppedAttempt, part: 1 }]]];
+  expect(judgeAll(facts, ["T-1"]).map(outcomeOf)).toEqual(["not-run"]);
+});
+
 test("only a flaky entry may pass", () => {
   const facts: Facts = [
     ["T-1", [first()]],

@@ -43,6 +43,15 @@ test("shrinking does not turn one bug into another", async () => {
   expect(report).toMatchObject({ violates: "T-8", message: "wrong at 3" });
 });
 
+test("a failure whose shorter form shows the known bug is known", async () => {
+  const failing = sizedStep(8, async (_scenario, _random, size) =>
+    violate(size > 2 ? "T-8" : "T-1", "wrong"),
+  );
+  const stress = requirement("T-2", stressScenarios({ scripts: [[failing]], stepPool: [] }));
+  const report = await runAll([known, stress], subject, { knownFailures });
+  expect(report.requirements[1]).toMatchObject({ status: "known-failure", violates: "T-8" });
+});
+
 test("the summary names the ids to accept, and --known-flaky accepts a pass too", async () => {
   const args = ["test/fixtures/ignores-revision.ts", "--filter", "/CORE-0(01|50|82)/"];
   const { stdout } = await runCommand([...args, "--timeout", "45"]);

@@ -3,7 +3,6 @@
 import fc, { type IAsyncProperty } from "fast-check";
 import { currentScope } from "../stores/leaks/requirement-scope.ts";
 import { errorLine } from "../subject/error-line.ts";
-import { hasSameCause } from "./failure-cause.ts";
 
 /** How a property is run. */
 export interface PropertySettings {
@@ -30,7 +29,6 @@ export async function assertProperty<T extends readonly [unknown, ...unknown[]]>
 ): Promise<number> {
   const history = currentScope()?.history;
   let completed = 0;
-  let first: unknown;
   let runsLeft = Infinity;
   let deadline = performance.now() + timeLimitMs;
   const property = fc.asyncProperty(
@@ -42,9 +40,6 @@ export async function assertProperty<T extends readonly [unknown, ...unknown[]]>
       try {
         await holds(...(given as unknown as T));
       } catch (error) {
-        first ??= error;
-        // Shrinking must not change what the failure is.
-        if (!hasSameCause(error, first)) return;
         history?.markFailedRun(error, since);
         if (runsLeft === Infinity) {
           runsLeft = shrinkingRuns;

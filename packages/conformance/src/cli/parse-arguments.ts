@@ -68,7 +68,7 @@ Subcommands (each has --help):
 ${subcommandHelp}
 
 In CI:
-  --full                more random cases and kill tests (default: on if CI=true, unless --no-full)
+  --full, --no-full     more random cases and kill tests (default: on if CI=true)
   --thorough            varied and larger scenarios, for two minutes per stress requirement
   --known-failure IDS   accept the bugs that these requirements find (repeatable, or with commas),
                         and exit with 0 if only known failures remain
@@ -103,7 +103,7 @@ Instead of a run:
   --version             print the version of the suite
   --help                print this
 
-Also accepted: --no-quick, --scenario-seconds S (or --lives S), and --life for --scenario.
+Also accepted: --no-quick, --scenario-seconds S or --lives S, and --life for --scenario STEPS.
 
 Exit status: 0 conformant; 1 not conformant; 2 the suite could not run, or is inconclusive;
 130 interrupted; 137 the subject blocked the event loop for ten times --timeout.

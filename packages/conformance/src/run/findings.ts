@@ -15,7 +15,7 @@ import type { CallLog } from "../stores/timing/call-log.ts";
 import { formatDuration, mostProgress } from "../stores/timing/deadline.ts";
 import { LimitError } from "../stores/timing/result-timeout.ts";
 import { causeChain, errorDetails, errorLine } from "../subject/error-line.ts";
-import type { Problem } from "../verdict/attempt.ts";
+import type { Problem, Symptom } from "../verdict/attempt.ts";
 import type { FailureKind } from "../verdict/report.ts";
 
 /** A problem, with what is needed to trace and excuse it. */
@@ -40,24 +40,34 @@ export function errorFinding(
 
   const message = errorLine(error);
   const hasTimedOut = [...calls.timeouts].some((each) => quotes(message, each));
-  const violates = violationOf(error);
-  const rulesOut = ruledOutBy(error);
-  const origin = originOf(error);
   const scenario = error instanceof ScenarioError ? error : undefined;
   const [first, second] = at.store?.entries ?? [];
   const hasNotOpened = first?.name === "open" && first.isRejected && second === undefined;
   return {
-    failureKind: kindOf(chain),
+    ...symptomOf(error),
     message,
-    ...(violates !== undefined && { violates }),
-    ...(rulesOut !== undefined && { rulesOut }),
-    ...(origin !== undefined && { origin }),
+    shrinksTo: scenario?.otherErrors.map((each) => ({
+      ...symptomOf(each),
+      failureKind: "assertion",
+    })),
     ...((hasNotOpened || scenario?.inSetUp === true) && { inSetUp: true }),
     ...(scenario && { trace: { story: scenario.steps, life: scenario.scenario } }),
     details: errorDetails(error),
     at,
     isTimeLimit: hasTimedOut || chain.some((each) => each instanceof LimitError),
     excuse: hasTimedOut ? measureSlowness() : undefined,
+  };
+}
+
+function symptomOf(error: unknown): Symptom {
+  const violates = violationOf(error);
+  const rulesOut = ruledOutBy(error);
+  const origin = originOf(error);
+  return {
+    failureKind: kindOf(causeChain(error)),
+    ...(violates !== undefined && { violates }),
+    ...(rulesOut !== undefined && { rulesOut }),
+    ...(origin !== undefined && { origin }),
   };
 }
 

@@ -1,5 +1,6 @@
 /** Runs one check in stores of its own, and records what happened. */
 
+import { aborted } from "node:util";
 import { throughHandle } from "../checks/through-handle.ts";
 import type { CheckSettings } from "../stores/check-settings.ts";
 import { lineage } from "../stores/history/call-history.ts";
@@ -33,8 +34,6 @@ import { withTrace } from "./trace/with-trace.ts";
 /** How long each `close` and `cleanup` may hang after a run is stopped. */
 const cancelTimeoutMs = 10_000;
 
-const cancelled: unique symbol = Symbol("cancelled");
-
 /**
  * Runs the check, then closes and removes its stores, also if the signal aborts. Never rejects
  * because of the subject. Leaks and uncaught errors are found only while `trackHandles` and
@@ -58,12 +57,13 @@ export async function runAttempt(
 
   const started = performance.now();
   const ending = await runInScope(scope, () => {
+    const cancelled = aborted(signal, scope).then(() => "cancelled" as const);
     const checking = runCheck(prepared, task, settings, stores, record);
-    return settleUnlessIdle(unlessAborted(checking, signal), timeoutMs, scope);
+    return settleUnlessIdle(Promise.race([checking, cancelled]), timeoutMs, scope);
   });
   const durationMs = Math.round(performance.now() - started);
   record.isOver = true;
-  if (ending === cancelled) {
+  if (ending === "cancelled") {
     const notes = await cancel(stores, scope, Math.min(timeoutMs, cancelTimeoutMs));
     return { ...stoppedAttempt, notes };
   }
@@ -111,21 +111,6 @@ export async function runAttempt(
     seed,
     durationMs,
   };
-}
-
-async function unlessAborted(
-  work: Promise<void>,
-  signal: AbortSignal,
-): Promise<void | typeof cancelled> {
-  const aborted = Promise.withResolvers<typeof cancelled>();
-  const onAbort = (): void => aborted.resolve(cancelled);
-  if (signal.aborted) onAbort();
-  signal.addEventListener("abort", onAbort);
-  try {
-    return await Promise.race([work, aborted.promise]);
-  } finally {
-    signal.removeEventListener("abort", onAbort);
-  }
 }
 
 /**

@@ -33,7 +33,7 @@ export interface CheckRecord {
 /** Never rejects: whatever the check throws goes into the record. */
 export async function runCheck(
   prepared: PreparedSubject,
-  { requirement, part, continues = false }: Task,
+  { requirement, part, continues = false, hasKnownFailures = false }: Task,
   settings: CheckSettings,
   stores: OpenStores,
   record: CheckRecord,
@@ -60,7 +60,7 @@ export async function runCheck(
     return first;
   };
   try {
-    const context: CheckContext & Pick<Context, "runCase"> = {
+    const context: CheckContext & Pick<Context, "runCase" | "hasKnownFailures"> = {
       get backend() {
         return store().backend;
       },
@@ -88,6 +88,7 @@ export async function runCheck(
       lives: { ...settings.lives, scenario: part },
       handles: grantedHandles(requirement, handleLimit(subject, settings.maxHandles)),
       subject,
+      hasKnownFailures,
       hasSteps: subject.steps === true,
       openAnother: (onStep) => stores.openFresh(onStep),
       openRelayed: (onStep) => stores.openRelayed(onStep),

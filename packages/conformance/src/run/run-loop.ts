@@ -11,7 +11,7 @@ import {
   type Problem,
   stoppedAttempt,
 } from "../verdict/attempt.ts";
-import { causeOf, type Failure, suspectsOf } from "../verdict/causes.ts";
+import { causeOf, type Failure, formsOf, suspectsOf } from "../verdict/causes.ts";
 import { judge } from "../verdict/judge.ts";
 import type { RequirementOutcome } from "../verdict/outcome.ts";
 import { Admission, handleLimit } from "./admission.ts";
@@ -128,7 +128,11 @@ export class RunLoop {
   #tasksOf(requirement: Requirement): Task[] {
     const { executor } = this.#options;
     const hasList = this.#reasons.size > 0;
-    const task = { requirement, continues: hasList && !this.#reasons.has(requirement.id) };
+    const task = {
+      requirement,
+      hasKnownFailures: hasList,
+      continues: hasList && !this.#reasons.has(requirement.id),
+    };
     // With known failures it matters which failures are found, so the executor has no say.
     return (hasList ? task.continues : executor.splitsScenarios)
       ? split(task, executor.settings)
@@ -144,7 +148,7 @@ export class RunLoop {
 
   async #failuresOf(requirement: Requirement): Promise<Failure[]> {
     const problems = failuresIn(await this.#attemptsOf(requirement));
-    return problems.map((problem) => ({ ...describeRequirement(requirement), ...problem }));
+    return problems.flatMap((problem) => formsOf(describeRequirement(requirement), problem));
   }
 
   async #runTask(task: Task, { attempts, failed }: Progress): Promise<void> {

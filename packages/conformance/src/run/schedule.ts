@@ -10,6 +10,8 @@ export interface Task {
   readonly part?: number | undefined;
   /** Whether the check goes on after a case has failed. Default: false. */
   readonly continues?: boolean;
+  /** Whether the run accepts some bugs. Default: false. */
+  readonly hasKnownFailures?: boolean;
   /** Whether it only finds out if a failure also occurs alone. Default: false. */
   readonly isConfirmation?: boolean;
 }

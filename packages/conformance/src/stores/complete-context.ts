@@ -5,7 +5,7 @@ import { sizeOf } from "./check-settings.ts";
 import type { Context, Store } from "./context.ts";
 
 /** Fills in the missing members. A missing method skips the check that calls it. */
-export function completeContext(given: CheckContext & Partial<Pick<Context, "runCase">>): Context {
+export function completeContext(given: CheckContext): Context {
   const missing = (): never => given.skip("this check needs a context from the suite's runner");
   const hooks = {
     rollBackTo: missing,
@@ -22,6 +22,7 @@ export function completeContext(given: CheckContext & Partial<Pick<Context, "run
   const defaults = {
     ...hooks,
     subject: { name: "unknown", open: missing },
+    hasKnownFailures: false,
     handles: Infinity,
     openRelayed: missing,
     prepareRelayed: missing,

@@ -19,6 +19,8 @@ export interface Context extends Required<CheckContext> {
   readonly part: number | undefined;
   /** The only scenario and steps to run, as a failure printed them. */
   readonly replay: string | undefined;
+  /** Whether the run accepts some bugs, so that the cause of a failure decides its status. */
+  readonly hasKnownFailures: boolean;
   openAnother(onStep?: StepListener): Promise<Store>;
   openRelayed(onStep?: StepListener): Promise<Store>;
   prepareRelayed(): Promise<Store>;

@@ -55,44 +55,31 @@ function defaultExport(module: Record<string, unknown>): unknown {
 }
 
 /** Unknown keys are refused, because a misspelled hook would silently skip requirements. */
-const subjectKeys: ReadonlySet<string> = new Set(
-  Object.keys({
-    name: true,
-    open: true,
-    reopen: true,
-    openExisting: true,
-    crash: true,
-    cutPower: true,
-    kill: true,
-    fail: true,
-    endpoint: true,
-    disconnect: true,
-    restart: true,
-    compact: true,
-    cleanup: true,
-    outside: true,
-    steps: true,
-    damage: true,
-    module: true,
-    manifest: true,
-    samples: true,
-    knownFailures: true,
-  } satisfies Record<keyof Subject, true>),
-);
+const memberKinds: Readonly<Record<keyof Subject, "function" | "value">> = {
+  name: "value",
+  open: "function",
+  reopen: "function",
+  openExisting: "function",
+  crash: "function",
+  cutPower: "function",
+  kill: "function",
+  fail: "function",
+  endpoint: "value",
+  disconnect: "function",
+  restart: "function",
+  compact: "function",
+  cleanup: "function",
+  outside: "function",
+  steps: "value",
+  damage: "value",
+  module: "value",
+  manifest: "value",
+  samples: "value",
+  knownFailures: "value",
+};
 
-const hooks = [
-  "reopen",
-  "openExisting",
-  "crash",
-  "cutPower",
-  "kill",
-  "fail",
-  "outside",
-  "disconnect",
-  "restart",
-  "compact",
-  "cleanup",
-] as const;
+const subjectKeys = Object.keys(memberKinds) as (keyof Subject)[];
+const hooks = subjectKeys.filter((key) => memberKinds[key] === "function");
 
 function subjectFault(exported: unknown): string | undefined {
   if (exported === undefined) {
@@ -103,9 +90,9 @@ function subjectFault(exported: unknown): string | undefined {
   }
   const members = exported as Record<keyof Subject, unknown>;
   const { name, open, samples, knownFailures, damage, manifest, module, steps } = members;
-  const unknownKey = Object.keys(exported).find((key) => !subjectKeys.has(key));
+  const unknownKey = Object.keys(exported).find((key) => !Object.hasOwn(memberKinds, key));
   if (unknownKey !== undefined) {
-    return `unknown subject member "${unknownKey}"; use one of ${[...subjectKeys].join(", ")}`;
+    return `unknown subject member "${unknownKey}"; use one of ${subjectKeys.join(", ")}`;
   }
   if (typeof name !== "string" || name === "") return "the subject has no name";
   if (typeof open !== "function") return "the subject has no open(): expected a function";

@@ -2,13 +2,19 @@
 
 import type { FailureKind, RequirementReport } from "./report.ts";
 
-/** One thing that went wrong. */
-export interface Problem extends Pick<
+/** The facts by which problems are compared. */
+export interface Symptom extends Pick<
   RequirementReport,
   "violates" | "rulesOut" | "origin" | "inSetUp"
 > {
   readonly failureKind: FailureKind;
+}
+
+/** One thing that went wrong. */
+export interface Problem extends Symptom {
   readonly message: string;
+  /** How shorter forms of its scenario failed, where that differs. */
+  readonly shrinksTo?: readonly Symptom[] | undefined;
   /** What, other than the backend, explains it. Only a time limit or EMFILE can have one. */
   readonly excuse?: string | undefined;
   /** What the report shows about it. It never affects a result. */

@@ -1,7 +1,8 @@
 /** How failures relate, by what they recorded and by what their requirements declare. */
 
 import type { Requirement } from "../requirements/requirement.ts";
-import type { RequirementReport } from "./report.ts";
+import type { Problem } from "./attempt.ts";
+import type { RequirementReport, SelectedRequirement } from "./report.ts";
 
 /** A problem of the check of one requirement. */
 export type Failure = Pick<
@@ -17,6 +18,16 @@ export type Suite = readonly Pick<Requirement, "id" | "reliesOn">[];
  * explain the violation of an unrelated rule.
  */
 const preconditions: ReadonlySet<string> = new Set(["CORE-044", "CORE-045", "CORE-082"]);
+
+/** A problem as it was found, and as it showed while it was shrunk. */
+export function formsOf(requirement: SelectedRequirement, problem: Problem): Failure[] {
+  const { shrinksTo = [], rulesOut } = problem;
+  return [problem, ...shrinksTo].map((each) => ({
+    ...requirement,
+    ...each,
+    ...(rulesOut && { rulesOut }),
+  }));
+}
 
 /** A key that is equal for failures with the same cause. */
 export function causeOf({ id, violates, origin }: Failure): string {

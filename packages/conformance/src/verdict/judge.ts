@@ -1,6 +1,7 @@
 /** The only place where a requirement gets its status. */
 
 import { type Attempt, failuresIn, inOrder, type Problem, replaces } from "./attempt.ts";
+import { formsOf } from "./causes.ts";
 import { type Accepted, reasonFor } from "./known-failures.ts";
 import type { RequirementOutcome } from "./outcome.ts";
 import type { RequirementReport, SelectedRequirement } from "./report.ts";
@@ -17,7 +18,7 @@ export function judge(
   const firsts = attempts.filter(({ isRepeat }) => isRepeat !== true);
   const finals = firsts.map((first) => attempts.find((each) => replaces(each, first)) ?? first);
   const reasonOf = (each: Problem): string | undefined =>
-    reasonFor({ ...requirement, ...each }, accepted);
+    formsOf(requirement, each).flatMap((form) => reasonFor(form, accepted) ?? [])[0];
 
   // A case that was not judged may hide a new bug, so it outweighs a known failure.
   const failures = failuresIn(attempts);
@@ -25,7 +26,7 @@ export function judge(
   const problem =
     failures.find((each) => isListed || reasonOf(each) === undefined) ??
     finals.flatMap(({ problems }) => problems).find(({ excuse }) => excuse !== undefined) ??
-    failures[0];
+    (finals.some(({ leftOut }) => leftOut?.why === "stopped") ? undefined : failures[0]);
   const attempt = attempts.find(({ problems }) => problem && problems.includes(problem));
   const common = { ...requirement, ...remarksOf(firsts, finals) };
   if (problem === undefined || attempt === undefined) {
@@ -47,7 +48,7 @@ export function judge(
 }
 
 function problemResult(problem: Problem, attempt: Attempt, reason: string | undefined): Result {
-  const { excuse, trace, details: _details, ...facts } = problem;
+  const { excuse, trace, details: _details, shrinksTo: _shrinksTo, ...facts } = problem;
   if (excuse !== undefined)
     return { status: "skipped", notJudged: true, message: excusedLine(problem), ...trace };
   const { seed, consequences = [] } = attempt;

@@ -26,6 +26,8 @@ interface Failure {
   readonly error: unknown;
   readonly steps: readonly SeededStep[];
   readonly trace: readonly string[];
+  /** The errors of shorter forms that failed with another cause. */
+  readonly otherErrors?: readonly unknown[];
 }
 
 /** What a scenario that passed was unable to test. */
@@ -47,6 +49,9 @@ const largeStep = 24;
 
 const longWaitMs = 15_000;
 
+/** Limits shrinking instead of the clock if its results decide what known failures cover. */
+const countedAttempts = 40;
+
 /**
  * Runs a script on a new store. If it fails, throws a `ScenarioError` with the shortest failing
  * form that was found.
@@ -62,10 +67,16 @@ export async function runScenario(
   const { replay: only } = context;
   const result = await runSteps(context, seed, only === undefined ? all : selectSteps(all, only));
   if (!("error" in result)) return result;
-  const { error, steps, trace } = only === undefined ? await shrink(context, seed, result) : result;
+  const {
+    error,
+    steps,
+    trace,
+    otherErrors = [],
+  } = only === undefined ? await shrink(context, seed, result) : result;
   const selection = steps.map(({ index, size }) => `${index}x${size}`).join(",");
   throw Object.assign(new ScenarioError(errorLine(error), trace, `${number}:${selection}`), {
     cause: error,
+    otherErrors,
     inSetUp: steps.every(({ isSetUp }) => isSetUp) && !script.every(({ isSetUp }) => isSetUp),
   });
 }
@@ -137,11 +148,15 @@ async function runSteps(
 async function shrink(context: ScenarioContext, seed: number, first: Failure): Promise<Failure> {
   // Another attempt would double a wait that is long already.
   if (first.error instanceof LimitError && first.error.limitMs > longWaitMs) return first;
-  const deadline = performance.now() + (context.isStress ? 6_000 : 500);
+  const { hasKnownFailures } = context;
+  const deadline = hasKnownFailures ? 0 : performance.now() + (context.isStress ? 6_000 : 500);
   // A stress scenario gets some attempts regardless of the deadline, unless each would have to wait
   // for a timeout.
   let freeAttempts = context.isStress && !(first.error instanceof LimitError) ? 12 : 0;
+  if (hasKnownFailures) freeAttempts = countedAttempts;
+  const otherErrors: unknown[] = [];
   let smallest = first;
+  let reported = first;
   const fails = async (steps: readonly SeededStep[]): Promise<boolean> => {
     if (freeAttempts-- <= 0 && performance.now() >= deadline) return false;
     const result = await runSteps(context, seed, steps).catch((error: unknown) => {
@@ -149,8 +164,11 @@ async function shrink(context: ScenarioContext, seed: number, first: Failure): P
       if (!isSkip(error)) throw error;
     });
     if (result === undefined || !("error" in result)) return false;
-    // How far shrinking gets depends on the clock, so it must not change what the failure is.
-    if (!hasSameCause(result.error, first.error)) return false;
+    // The report keeps the first cause. Another one may show that it is a symptom of a known bug.
+    if (hasSameCause(result.error, first.error)) reported = result;
+    else if (hasKnownFailures) otherErrors.push(result.error);
+    else return false;
+    if (result.error instanceof LimitError) freeAttempts = 0;
     smallest = result;
     return true;
   };
@@ -168,5 +186,5 @@ async function shrink(context: ScenarioContext, seed: number, first: Failure): P
       if (!(await fails(smallest.steps.with(i, { ...current, size })))) passing = size;
     }
   }
-  return smallest;
+  return { ...reported, otherErrors };
 }

@@ -10,6 +10,8 @@ export class ScenarioError extends AssertionError {
   readonly scenario: string;
   /** Whether it failed without any of the steps that its requirement is about. */
   readonly inSetUp: boolean = false;
+  /** The errors of shorter forms of the scenario that failed with another cause. */
+  readonly otherErrors: readonly unknown[] = [];
 
   constructor(message: string, steps: readonly string[], scenario: string) {
     super({ message });
