@@ -19,6 +19,7 @@ import {
   type Place,
 } from "./commit/inside-root.ts";
 import type { Job, JobResult, JobRunner, NewFile } from "./commit/job.ts";
+import { DirectoryPruner } from "./commit/directory-pruner.ts";
 import { FailureLatch } from "./commit/failure-latch.ts";
 import { TreeError } from "./commit/tree-problem.ts";
 import type { OpenFile } from "./file-operations.ts";
@@ -50,6 +51,9 @@ const filesPerJob = 64;
  */
 export class DurableTree {
   readonly root: string;
+  readonly pruner: DirectoryPruner = new DirectoryPruner((directory) =>
+    this.#removeIfEmpty(directory),
+  );
   readonly #place: Place;
   readonly #runner: JobRunner;
   /**
@@ -141,7 +145,9 @@ export class DurableTree {
    */
   async appendPipelined<R>(append: Append<R>): Promise<CommitResult | undefined> {
     this.assertNotFailed();
-    const sent = appendPipelined(this.#appender, append, this.#durable());
+    const sent = this.pruner.using(append.paths.flat(), () =>
+      appendPipelined(this.#appender, append, this.#durable()),
+    );
     const result = await this.#failureLatch.guard(sent);
     return result && this.#appended(result);
   }
@@ -152,7 +158,9 @@ export class DurableTree {
    */
   async appendExclusive<R>(append: Append<R>): Promise<CommitResult> {
     this.assertNotFailed();
-    const sent = appendExclusive(this.#appender, append, this.#durable());
+    const sent = this.pruner.using(append.paths.flat(), () =>
+      appendExclusive(this.#appender, append, this.#durable()),
+    );
     return this.#appended(await this.#failureLatch.guard(sent));
   }
 
@@ -179,9 +187,11 @@ export class DurableTree {
   async moveFile(from: string, to: string): Promise<void> {
     this.assertNotFailed();
     await this.#withBackendErrors(() => hasDirectory(this.#place, posix.dirname(from)));
-    await this.makeParents([to]);
-    const item = { moves: [{ from, to, isTemporary: false }], removes: [] };
-    await this.#run({ phase: "publish", items: [item] });
+    await this.pruner.using([from, to], async () => {
+      await this.makeParents([to]);
+      const item = { moves: [{ from, to, isTemporary: false }], removes: [] };
+      await this.#run({ phase: "publish", items: [item] });
+    });
   }
 
   /** Removes files durably. A missing file is not an error. */
@@ -362,8 +372,30 @@ export class DurableTree {
   async #commitBatch(changes: readonly Change[]): Promise<CommitResult> {
     this.assertNotFailed();
     const temporary = (): string => `${temporaryDirectory}/${this.#temporaryFiles++}`;
-    const batch = commitBatch(this.#runner, changes, this.#durable(), temporary);
-    return this.#committed(await this.#failureLatch.guard(batch));
+    const removed = changes.flatMap(({ removes }) => removes);
+    const paths = [...changes.flatMap(({ put }) => put?.path ?? []), ...removed];
+    const batch = this.pruner.using(paths, () =>
+      commitBatch(this.#runner, changes, this.#durable(), temporary),
+    );
+    const result = this.#committed(await this.#failureLatch.guard(batch));
+    for (const path of removed) this.pruner.suspect(posix.dirname(path));
+    await this.pruner.prune();
+    return result;
+  }
+
+  async #removeIfEmpty(directory: string): Promise<boolean> {
+    // Another writer may have just made the directory for a file of its own.
+    if (!this.#isSoleWriter || this.#failureLatch.failure !== undefined) return false;
+    try {
+      if (!(await hasDirectory(this.#place, posix.dirname(directory)))) return false;
+      await this.#place.operations.removeDirectory(this.absolute(directory));
+      this.#durableDirectories.delete(directory);
+      return true;
+    } catch (error) {
+      // After an error such as EIO, it may be gone all the same.
+      if (errnoOf(error) !== "ENOTEMPTY") this.#durableDirectories.delete(directory);
+      return false;
+    }
   }
 
   /**

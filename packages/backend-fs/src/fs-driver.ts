@@ -117,6 +117,9 @@ export class FsDriver implements Driver {
       },
     });
     for (const { path } of found.damaged) index.setDamaged(path);
+    // A crash or an earlier release has left them. They go with the next write.
+    for (const path of found.unused)
+      this.#tree.pruner.suspect(this.#layout.spell(`${path}/`).slice(0, -1));
     this.#unreadable = found.unreadable;
     this.#skipped = found.skipped;
     this.#innerStores = found.innerStores;
@@ -325,8 +328,10 @@ export class FsDriver implements Driver {
     }));
     await this.#clock.ensureReserved(this.#clock.next());
     await replaceTree(this.#tree, files, this.index.paths());
+    for (const path of this.index.paths()) this.#tree.pruner.suspect(posix.dirname(path));
     this.index.clear();
     for (const { path } of files) this.index.set(path);
+    await this.#tree.pruner.prune();
   }
 
   async #readFile(path: string): Promise<FileContent | undefined> {

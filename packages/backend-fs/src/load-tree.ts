@@ -58,6 +58,8 @@ export interface FoundTree {
   readonly skipped: SkippedFiles;
   /** The roots of other stores. They also count as skipped. */
   readonly innerStores: readonly string[];
+  /** Directories without resources that are named like those of a namespace. */
+  readonly unused: readonly string[];
 }
 
 /** Callbacks invoked during a load. */
@@ -82,6 +84,7 @@ const internalNames: ReadonlySet<string> = new Set([
 ]);
 /** Created by mkfs and readable only by root. */
 const lostAndFound = "lost+found";
+const namespaceDirectory = /^[A-Z][^/]*\/[a-z\d_-]+$/;
 const listedSkips = 100;
 /** A payload encoded as a CBOR array of integers takes up to two bytes for each byte. */
 export const maxFileBytes: number = 2 * defaultCapabilities.maxBodyBytes + 64 * 1024;
@@ -144,6 +147,7 @@ export async function loadTree(
   );
   if (count > 0) onProgress({ found: count, read });
   for (const list of [damaged, walk.unreadable, skipped]) list.sort(byPath);
+  const used = new Set(walk.envelopes.map(({ directory }) => directory));
   const items = skipped.slice(0, listedSkips);
   return {
     files,
@@ -154,6 +158,7 @@ export async function loadTree(
     })),
     skipped: { count: skipped.length, items },
     innerStores: walk.innerStores.sort(),
+    unused: walk.directories.filter((path) => !used.has(path) && namespaceDirectory.test(path)),
   };
 }
 

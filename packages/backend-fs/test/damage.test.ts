@@ -64,7 +64,7 @@ describe("a truncated envelope", () => {
     const { root, backend } = await damagedStore();
     await backend.restore(new Uint8Array([0x80]));
     expect((await backend.list("Pod", undefined, "yaml")).items).toEqual([]);
-    expect(readdirSync(join(root, "Pod/default"))).toEqual([]);
+    expect(readdirSync(root)).not.toContain("Pod");
   });
 
   test("at a hashed path affects only the references that map to that path", async () => {

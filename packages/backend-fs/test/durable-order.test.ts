@@ -132,7 +132,12 @@ describe("the order of a write", () => {
     await backend.apply("yaml", podManifest("nginx"));
     observed.arm();
     await backend.delete(podRef("nginx"));
-    expect(readable()).toEqual(["unlink Pod/default/nginx.envelope", "sync Pod/default"]);
+    expect(readable()).toEqual([
+      "unlink Pod/default/nginx.envelope",
+      "sync Pod/default",
+      "removeDirectory Pod/default",
+      "removeDirectory Pod",
+    ]);
   });
 
   test("restore: stage and fsync everything, rename once, and remove the intent last", async () => {
@@ -163,6 +168,7 @@ describe("the order of a write", () => {
       "unlink _restore/intent.json",
       "sync _restore",
       "removeTree _restore",
+      "removeDirectory Pod/default",
     ]);
   });
 });

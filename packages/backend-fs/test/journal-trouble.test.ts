@@ -189,7 +189,8 @@ describe("a removal that does not fit in the journal", () => {
       const backend = await openFsBackend({ root, journal: true }, diskOver(observed.operations));
       observed.arm({ at, errno: "ENOSPC" });
       await backend.delete(podRef("old"));
-      expect(observed.steps.at(-2)?.operation).toBe("sync");
+      const operations = observed.steps.map(({ operation }) => operation);
+      expect(operations[operations.indexOf("unlink") + 1]).toBe("sync");
       expect(existsSync(join(root, pathOf("old")))).toBe(false);
       observed.arm({ at, errno: "ENOSPC" });
       const failure = await failureOf(backend.apply("yaml", podManifest("new")));

@@ -53,7 +53,12 @@ parentPort?.on("message", (request: WorkerRequest) => {
 });
 
 async function answer(request: WorkerRequest): Promise<WorkerValue> {
-  if ("jobs" in request) return runJobs(place, request.jobs);
+  if ("jobs" in request) {
+    const start = performance.now();
+    const results = await runJobs(place, request.jobs);
+    const workMs = performance.now() - start;
+    return results.map((result) => ({ ...result, workMs }));
+  }
   if ("list" in request) {
     const entries = readdirSync(absolute(place, request.list), { withFileTypes: true });
     const listing = listingOf(entries);

@@ -82,6 +82,8 @@ export interface JobResult {
   readonly durable: readonly string[];
   /** How many fsyncs were made. */
   readonly syncs: number;
+  /** On a worker thread: how long all jobs of the request took there, in milliseconds. */
+  readonly workMs?: number;
 }
 
 /** Runs jobs and reads files, either on worker threads or in process. */

@@ -38,7 +38,9 @@ export function appendRunner(
   ): Promise<readonly JobResult[]> => {
     const start = now();
     const results = await work();
-    averageMs += smoothing * (now() - start - averageMs);
+    // On a busy host, the trip to the thread alone would make a fast disk look slow for good.
+    const ms = results[0]?.workMs ?? now() - start;
+    averageMs += smoothing * (ms - averageMs);
     return results;
   };
   const runOnThread = async (jobs: readonly Job[]): Promise<readonly JobResult[]> => {
