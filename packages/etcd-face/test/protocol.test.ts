@@ -114,10 +114,10 @@ describe("memory", () => {
 
   test("for requests that wait for the store is limited", async () => {
     const { store, intercept } = await interceptedStore();
-    const { client } = await serve(store);
+    const { client } = await serve(store, {}, { maxWaitingBytes: 128 * 1024 });
     const thaw = Promise.withResolvers<void>();
     intercept((_ref, write) => thaw.promise.then(write));
-    const value = Buffer.alloc(3 * megabyte);
+    const value = Buffer.alloc(3 * 1024);
     const puts = Array.from({ length: 44 }, () => client.put("one", value));
     await expect(Promise.race(puts)).rejects.toThrow("etcdserver: too many requests");
     thaw.resolve();

@@ -53,7 +53,7 @@ export async function becomeActive(face: FaceContext, start: number): Promise<vo
   every(progressMs, () => service.notifyProgress());
   if (!state.isShared) every(heartbeatMs, () => heartbeat.beatAfterFailure(engine.failedWrites));
 
-  const calls = new GrpcCalls(service, face.maxTransitBytes, callObserver(monitor));
+  const calls = new GrpcCalls(service, face, callObserver(monitor));
   every(1_000, () => calls.cancelStalled());
   face.roles.active = { engine, heartbeat, maxHistoryBytes: face.maxHistoryBytes };
   listener.route(calls);

@@ -21,6 +21,7 @@ import {
   withPrefix,
 } from "../protocol/replies.ts";
 import type { Service, UnaryHandler } from "../protocol/service.ts";
+import type { Tuning } from "../storage/engine-options.ts";
 import { FrameReader } from "./frames.ts";
 import { TransitBudget } from "./transit-budget.ts";
 
@@ -36,11 +37,8 @@ export const streamWindowBytes: number = 256 * 1024;
 
 const maxOpenCalls = 16_384;
 
-/**
- * The limits for requests that wait for the store. They count even after their client has given up.
- */
+/** The limit for requests that wait for the store, even after their client has given up. */
 const maxWaitingCalls = 4_096;
-const maxWaitingBytes = 128 * 2 ** 20;
 
 const accepted = { ":status": 200, "content-type": "application/grpc" };
 const succeeded = { "grpc-status": "0" };
@@ -60,16 +58,21 @@ export class GrpcCalls {
   /** There are two budgets, so that readers never keep writers waiting. */
   readonly #requests: TransitBudget<Call>;
   readonly #responses: TransitBudget<Call>;
+  readonly #maxWaitingBytes: number;
   #openCalls = 0;
   #waitingCalls = 0;
   #waitingBytes = 0;
 
-  /** @param transitLimit The most bytes for incomplete requests, and for unread responses. */
-  constructor(service: Service, transitLimit: number, observe: CallObserver) {
+  constructor(
+    service: Service,
+    { maxTransitBytes, maxWaitingBytes }: Tuning,
+    observe: CallObserver,
+  ) {
+    this.#maxWaitingBytes = maxWaitingBytes;
     this.#service = service;
     this.#observe = observe;
-    this.#requests = new TransitBudget(transitLimit, (call) => this.#cancel(call, "sending"));
-    this.#responses = new TransitBudget(transitLimit, (call) => this.#cancel(call, "reading"));
+    this.#requests = new TransitBudget(maxTransitBytes, (call) => this.#cancel(call, "sending"));
+    this.#responses = new TransitBudget(maxTransitBytes, (call) => this.#cancel(call, "reading"));
   }
 
   handle(stream: ServerHttp2Stream, path: string): void {
@@ -156,7 +159,10 @@ export class GrpcCalls {
 
   #answer(call: Call, handler: UnaryHandler, request: Buffer): void {
     const { length } = request;
-    if (this.#waitingCalls >= maxWaitingCalls || this.#waitingBytes + length > maxWaitingBytes)
+    if (
+      this.#waitingCalls >= maxWaitingCalls ||
+      this.#waitingBytes + length > this.#maxWaitingBytes
+    )
       throw etcdError("tooManyRequests");
     const result = handler(request);
     if (!(result instanceof Promise)) {

@@ -12,6 +12,8 @@ export interface Tuning {
   readonly maxHistoryBytes: number;
   /** The memory for incomplete requests, and again for unread responses. */
   readonly maxTransitBytes: number;
+  /** The memory for requests that wait for the store, beyond which new ones are refused. */
+  readonly maxWaitingBytes: number;
 }
 
 export const defaultTuning: Tuning = {
@@ -20,6 +22,8 @@ export const defaultTuning: Tuning = {
   revisionBlock: 100_000,
   maxHistoryBytes: 2 ** 30,
   maxTransitBytes: 128 * 2 ** 20,
+  // kube-apiserver runs up to 600 requests at once, and a full Secret takes 1.4 MiB.
+  maxWaitingBytes: 2 ** 30,
 };
 
 export interface EngineOptions extends Tuning {
