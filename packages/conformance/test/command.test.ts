@@ -130,7 +130,7 @@ describe("exit status 1: not conformant", () => {
     expect(stderr).toBe("");
     expect(status).toBe(1);
     expect(stdout).toMatch(
-      /^ +node \S+ src\/cli\/bin\.ts test\/fixtures\/falls-short\.ts --filter \S+ --seed 7$/m,
+      /^ +node \S+ src\/cli\/bin\.ts test\/fixtures\/falls-short\.ts --timeout 2 --filter \S+ --seed 7$/m,
     );
     expect(stdout).toMatch(/^ +why, and where to look: node \S+ src\/cli\/bin\.ts explain CORE-/m);
     expect(stdout).toMatch(/^falls-short +core +not-conformant +\d+ +[1-9]\d* +\d+ +\d+$/m);
