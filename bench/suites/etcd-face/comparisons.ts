@@ -97,7 +97,7 @@ function rateCase(name: string, unit: string, operations: number): Omit<BenchCas
     measures: "rate",
     unit,
     operations: { full: operations, small: operations, tiny: 4 },
-    rounds: { full: 31, small: 9, tiny: 1 },
+    rounds: { full: 31, small: 7, tiny: 1 },
   };
 }
 

@@ -14,6 +14,8 @@ export const channel = "engenho";
 const loginPauseStepMs = 50;
 const maxLoginPauseMs = 400;
 
+const lockNotAvailable = "55P03";
+
 interface QueryOptions {
   readonly signal?: AbortSignal | undefined;
   /** How much longer than usual the server may work in silence, in milliseconds. */
@@ -138,8 +140,8 @@ export class Connection {
       if (rows[0]?.["standby"] === true) throw notPrimary();
       return rows;
     } catch (error) {
-      // The next statement looks for the primary again.
-      destroy(client);
+      // The next statement looks for the primary again. A busy one is spared the login.
+      if (stateOf(error) !== lockNotAvailable) destroy(client);
       // The caller's own time limit may end the wait before the address's does.
       const wasSilent =
         stateOf(error) === undefined && performance.now() - sentAt > this.#timeoutMs / 2;

@@ -229,11 +229,12 @@ export class Engine {
       this.#stalledKinds.overtaken(kind);
     });
     try {
+      const sentAt = this.#options.clock.now();
       await (encoded ? this.#sender.put(home, encoded.envelope) : this.#sender.delete(home));
       hasEffect = true;
       // A repeated delete sends nothing, so it does not bring the cache up to date.
-      if (this.isShared && (attempt > 0 || !this.#state.covers(home.ref)))
-        await this.#state.confirm();
+      if (attempt > 0) await this.confirmOwner();
+      else if (this.isShared) await this.#state.confirmWrite(home.ref, sentAt);
     } catch (error) {
       this.#publisher.drop(turn);
       this.#stalledKinds.answered(kind, { wasOvertaken, isStored: false });

@@ -157,15 +157,18 @@ export class StateRecord {
   }
 
   /**
-   * Whether a write that the store has just answered came before any takeover. The store's cache
-   * has then reached that write, so it shows the record as it was at that point, or later. If this
-   * returns false, {@link confirm} decides.
+   * Like {@link confirm}, for a write that the store has just answered. The store's cache has then
+   * reached that write, so an unchanged record there proves that no takeover came before it.
+   *
+   * @param sentAt The clock's time before the write.
    */
-  covers(written: ResourceRef): boolean {
+  async confirmWrite(written: ResourceRef, sentAt: number): Promise<void> {
     const store = this.#store;
     // The parts of a mix have no common order.
-    if (capabilitiesFor(store, written) !== capabilitiesFor(store, stateRef)) return false;
-    return this.#revision !== undefined && cachedRevision(store, stateRef) === this.#revision;
+    const isSamePart = capabilitiesFor(store, written) === capabilitiesFor(store, stateRef);
+    const cached = isSamePart ? cachedRevision(store, stateRef) : undefined;
+    if (cached === undefined || cached !== this.#revision) await this.confirm();
+    else this.#confirmedAt = Math.max(this.#confirmedAt, sentAt);
   }
 
   /**
