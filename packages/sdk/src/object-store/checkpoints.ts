@@ -8,10 +8,16 @@ import { notStored, prepareRecord, type StoredRecord } from "./records.ts";
 import type { Requests } from "./requests.ts";
 
 /**
- * Unless the log is large, only the writer of every 32nd commit considers a checkpoint, so that
+ * Unless the log is large, only the writer of every 16th commit considers a checkpoint, so that
  * handles seldom both write one.
  */
-const commitsPerCheck = 32;
+const commitsPerCheck = 16;
+
+/** Unless the log is large, at least this many commits stay, for handles that are behind. */
+const keptCommits = 256;
+
+/** Superseded checkpoints are removed this many at a time, to save requests. */
+const supersededPerRemove = 4;
 
 /** How often to check whether another handle has made up for a failed clean-up. */
 const recheckMs = 300_000;
@@ -104,7 +110,9 @@ export class Checkpoints {
   /** Starts a checkpoint in the background, if one is due after this handle's commit. */
   consider(committed: number, state: LogState): void {
     const isUrgent = this.#cost.hasManyBytes && this.#lastError === null;
-    if (!isUrgent && !(committed % commitsPerCheck === 0 && this.#isDue)) return;
+    // While nothing can be removed, each checkpoint makes the store grow.
+    const interval = this.#lastError === null ? commitsPerCheck : keptCommits;
+    if (!isUrgent && !(committed % interval === 0 && this.#isDue)) return;
     if (this.#running !== undefined) this.#deferred = () => this.consider(committed, state);
     else void this.#run(this.#shorten(state.toCheckpoint()));
   }
@@ -153,9 +161,18 @@ export class Checkpoints {
     // Another handle has written one meanwhile.
     if (!this.#isDue || previous >= checkpoint.position) return this.survey(listing);
     if (!listing.reaches(checkpoint.position)) return;
-    // The commits since the previous checkpoint stay, for handles that are a little behind.
-    await this.#write(checkpoint, previous);
-    await this.#removeCovered(listing, previous);
+    // Commits are removed seldom and many at once, however often a checkpoint is written.
+    const lagging = Math.min(previous, checkpoint.position - keptCommits);
+    const kept = lagging >= listing.floor + keptCommits ? lagging : listing.floor;
+    const floor = this.#cost.hasManyBytes ? previous : kept;
+    await this.#write(checkpoint, floor);
+    // The previous checkpoint stays, because a handle may be about to read it.
+    const superseded = listing.checkpointKeys.slice(0, -1);
+    await this.#removeCovered(
+      listing,
+      floor,
+      superseded.length < supersededPerRemove ? [] : superseded,
+    );
   }
 
   async #purge(upTo: number, currentState: () => Promise<LogState>): Promise<void> {
@@ -175,8 +192,13 @@ export class Checkpoints {
     cost.noteCheckpoint(checkpoint.position);
   }
 
-  async #removeCovered(listing: Listing, floor: number): Promise<void> {
-    await this.#requests.remove([...listing.coveredBy(floor), ...listing.expiredRequests]);
+  async #removeCovered(
+    listing: Listing,
+    floor: number,
+    superseded: readonly string[] = [],
+  ): Promise<void> {
+    const keys = [...listing.coveredBy(floor), ...superseded, ...listing.expiredRequests];
+    await this.#requests.remove([...new Set(keys)]);
     this.#unfinished = 0;
   }
 }

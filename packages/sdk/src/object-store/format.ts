@@ -17,25 +17,29 @@ export async function openFormat(
   requests: Requests,
   { create, readOnly }: { readonly create: boolean; readonly readOnly: boolean },
 ): Promise<void> {
-  const bytes = new TextEncoder().encode(formatLine);
   let isNew = false;
   if (!(await hasFormat(requests))) {
     const listing = new Listing(await requests.list(""));
     if (!listing.hasFormat && listing.last > 0) throw corruptObject(formatKey, "is missing");
     if (!listing.hasFormat && (!create || readOnly))
       throw new BackendError("not_found", "the store does not exist");
-    isNew = !listing.hasFormat && (await requests.create(formatKey, bytes));
+    isNew = !listing.hasFormat && (await createFormat(requests));
     // Another client was faster, and may be a later release.
     if (!isNew) await hasFormat(requests);
   }
   // A server that ignores the condition replaces the object with the same bytes.
-  if (readOnly || !(await requests.create(formatKey, bytes))) return;
+  if (readOnly || !(await createFormat(requests))) return;
   if (isNew) await requests.remove([formatKey]);
   const problem = "the server replaced an existing object instead of refusing to create it";
   throw new BackendError(
     "unsupported",
     `${problem}: use a server that supports conditional writes`,
   );
+}
+
+/** Resolves to false if the store exists already. */
+export function createFormat(requests: Requests): Promise<boolean> {
+  return requests.create(formatKey, new TextEncoder().encode(formatLine));
 }
 
 async function hasFormat(requests: Requests): Promise<boolean> {

@@ -68,6 +68,8 @@ export class Listing {
   /** The keys of requests that are too old for any state to remember whether they were served. */
   readonly expiredRequests: string[] = [];
   readonly #floors = new Set<number>();
+  /** The keys of all checkpoints, oldest first. */
+  readonly checkpointKeys: string[] = [];
   /** The newest checkpoint. */
   readonly checkpoint: CheckpointKey | undefined;
   /**
@@ -94,6 +96,7 @@ export class Listing {
       if (commit !== undefined || floor !== undefined) this.last = position;
       if (floor === undefined) continue;
       this.checkpoint = { key, position, floor: Number(floor) };
+      this.checkpointKeys.push(key);
       this.#floors.add(Number(floor));
       this.floor = Math.max(this.floor, Number(floor));
     }

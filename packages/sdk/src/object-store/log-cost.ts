@@ -7,7 +7,7 @@ import type { StoredRecord } from "./records.ts";
 const requestBytes = 64 * 1024;
 
 /** A small store gets a checkpoint after this many small commits. */
-const leastCommits = 256;
+const leastCommits = 16;
 
 /**
  * A smaller download is not worth a checkpoint. Each one removes commits, and a handle that still

@@ -64,6 +64,8 @@ export class LogDriver implements Driver {
   #events: (FeedEvent & { type: "changes" })[] = [];
   #isOpened = false;
   #polledAt = 0;
+  /** The poller begins with a poll, which would only repeat the list of the open. */
+  #hasPolled = false;
   #purgeTimer: unknown;
   /** Whether the log has been rolled back since the last `load`. */
   #isRolledBack = false;
@@ -217,7 +219,8 @@ export class LogDriver implements Driver {
 
   async #poll({ after, isWoken }: Poll): Promise<Page> {
     // The replica wakes the poller when it has news, and those need no request.
-    if (!isWoken && after === this.#position) await this.#catchUpIfDue();
+    if (this.#hasPolled && !isWoken && after === this.#position) await this.#catchUpIfDue();
+    this.#hasPolled = true;
     if (this.#isRolledBack)
       return { events: [{ type: "gap", reason: rollback, isOtherHistory: true }], more: false };
     this.#events = this.#events.filter(({ position }) => position > after);

@@ -5,7 +5,7 @@ import { BackendError } from "../contract/index.ts";
 import type { PluginTesting } from "../plugin/index.ts";
 import { writeCheckpoint } from "./checkpoints.ts";
 import { Committer } from "./committer.ts";
-import { openFormat } from "./format.ts";
+import { createFormat } from "./format.ts";
 import { formatKey, Listing } from "./keys.ts";
 import type { ObjectStore } from "./object-store.ts";
 import { Replica } from "./replica.ts";
@@ -47,8 +47,7 @@ export function objectStoreTesting(
     async copy(from, to) {
       const checkpoint = (await using(from, readLog)).state.toCheckpoint();
       await using(to, async (requests) => {
-        await openFormat(requests, { create: true, readOnly: false });
-        const { numbered } = await listAll(requests);
+        const numbered = (await createFormat(requests)) ? [] : (await listAll(requests)).numbered;
         await requests.remove(numbered.map(({ key }) => key).toReversed());
         await writeCheckpoint(requests, checkpoint, checkpoint.position);
       });

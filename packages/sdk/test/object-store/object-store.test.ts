@@ -110,10 +110,12 @@ test("checkpoints bound the log, and other objects stay", async () => {
   await using store = await bucket.open();
   await store.apply("native", body("first"));
   await commit(store, 1_100);
-  expect(bucket.keys(/^\d+\.checkpoint/)).toHaveLength(2);
+  expect(bucket.keys(/^\d+\.checkpoint/).length).toBeLessThanOrEqual(5);
   expect(bucket.keys(/^\d+\.commit/).length).toBeLessThan(2 * 256);
   expect(bucket.keys()).toEqual(expect.arrayContaining(foreign));
+  bucket.requests.length = 0;
   await using reopened = await bucket.open();
+  expect(bucket.requests.length).toBeLessThan(16 + 6);
   expect(await reopened.get(ref("first"), "native")).toEqual(
     await store.get(ref("first"), "native"),
   );
