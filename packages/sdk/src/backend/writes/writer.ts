@@ -1,4 +1,4 @@
-/** Executes validated applies, deletes and restores against the driver. */
+/** Executes validated applies and deletes against the driver. */
 
 import {
   BackendError,
@@ -6,17 +6,14 @@ import {
   type DeleteOptions,
   type ReadOptions,
   type ResourceRef,
-  type RestoreOptions,
   type Revision,
   type ValidationResult,
   type WriteOptions,
 } from "../../contract/index.ts";
-import type { Steps } from "../../codec/steps.ts";
-import { formatReference, referenceKey } from "../../reference/index.ts";
+import { referenceKey } from "../../reference/index.ts";
 import { awaitWrite, Deadline, WriteTicket } from "./await-write.ts";
 import type { Driver, Expected, Written } from "../driver.ts";
-import { ForeignObjectError, StoreFailedError } from "../driver-errors.ts";
-import { checkEntries } from "./check-entries.ts";
+import { checkEntry, driverFailure } from "./driver-calls.ts";
 import { equalBytes } from "../cache/bytes.ts";
 import { type Draft, type Entry, entryOf } from "../cache/entry.ts";
 import type { CacheUpdater } from "../changes/cache-updater.ts";
@@ -29,15 +26,15 @@ import {
   decisionOf,
 } from "./plan-write.ts";
 import { IndeterminateWrites } from "./indeterminate-writes.ts";
-import { InFlightWrites } from "./in-flight-writes.ts";
+import { LateWrites } from "./late-writes.ts";
 import type { Lifecycle } from "../lifecycle.ts";
 import type { Clock } from "../async/clock.ts";
 import { settledWithin } from "../async/timeout.ts";
 import { pause } from "../async/sleep.ts";
 import { isPending, PendingDeletes } from "./pending-deletes.ts";
-import { defaultConcurrentWrites, restoreEntries } from "./restore-entries.ts";
+import { defaultConcurrentWrites } from "./restore-entries.ts";
+import { Restorer } from "./restorer.ts";
 import type { WriteBasis, StoreState } from "../store-state.ts";
-import { withoutEffect } from "../without-effect.ts";
 import { warningsOf } from "./warnings.ts";
 import { WriteQueue } from "./write-queue.ts";
 
@@ -73,13 +70,15 @@ interface Write<T> {
  * resource are never merged: each gets its own result, revision and event.
  */
 export class Writer {
+  /** Shares the queue, so that a restore runs alone. */
+  readonly restorer: Restorer;
   readonly #driver: Driver;
   readonly #state: StoreState;
   readonly #updater: CacheUpdater;
   readonly #lifecycle: Lifecycle;
   readonly #clock: Clock;
   readonly #queue: WriteQueue;
-  readonly #inFlight = new InFlightWrites();
+  readonly #late = new LateWrites();
   readonly #deletes: PendingDeletes;
   readonly #indeterminate: IndeterminateWrites;
   readonly #closeDeadline = new Deadline();
@@ -94,6 +93,13 @@ export class Writer {
     const parts = { driver, state, updater, lifecycle, queue: this.#queue };
     this.#indeterminate = new IndeterminateWrites(parts);
     this.#deletes = new PendingDeletes({ ...parts, clock });
+    this.restorer = new Restorer({
+      ...parts,
+      clock,
+      deletes: this.#deletes,
+      indeterminate: this.#indeterminate,
+      closeDeadline: this.#closeDeadline,
+    });
   }
 
   apply(draft: Draft, { ifRevision, signal }: WriteOptions): Promise<ApplyResult> {
@@ -120,7 +126,7 @@ export class Writer {
         check: isChecked
           ? undefined
           : async () => {
-              checked = await this.#check(entry);
+              checked = await checkEntry(this.#driver, this.#lifecycle, entry);
               isChecked = true;
             },
         send: () => this.#driver.put(entry, expected, signal),
@@ -150,7 +156,7 @@ export class Writer {
       const ref = { ...draft.ref };
       if (this.#driver.check === undefined) return { ref };
       const entry = entryOf(draft, this.#mintRevision(draft.envelope));
-      return { ref, ...warningsOf(await this.#check(entry)) };
+      return { ref, ...warningsOf(await checkEntry(this.#driver, this.#lifecycle, entry)) };
     };
     const result = this.#queue.run(referenceKey(draft.ref), () => this.#queue.limited(check));
     return awaitWrite(result, ticket, signal, this.#closeDeadline);
@@ -182,96 +188,6 @@ export class Writer {
    */
   pollDelete(ref: ResourceRef): void {
     this.#deletes.pollNow(ref);
-  }
-
-  /**
-   * Replaces the store's contents with the entries that `checking` produces. Watches get one reset
-   * at the end, even if it fails partway.
-   */
-  restore(checking: Steps<readonly Entry[]>, options: RestoreOptions): Promise<void> {
-    const { signal, onKept } = options;
-    const ticket = new WriteTicket();
-    const result = this.#queue.exclusive(async () => {
-      const entries = await this.#prepareRestore(checking, ticket, options);
-      ticket.throwIfAbandoned();
-      ticket.wasSent = true;
-      this.#state.broadcaster.hold();
-      try {
-        await (this.#driver.replaceAll === undefined
-          ? restoreEntries(entries, ticket, {
-              driver: this.#driver,
-              updater: this.#updater,
-              state: this.#state,
-              deletes: this.#deletes,
-              onKept,
-            })
-          : this.#replaceAll(this.#driver.replaceAll.bind(this.#driver), entries));
-      } catch (error) {
-        throw this.#driverFailure(error);
-      } finally {
-        this.#state.broadcaster.release("the store was restored from a snapshot");
-        for (const ref of this.#state.indeterminate()) this.#indeterminate.add(ref);
-      }
-    });
-    return awaitWrite(result, ticket, signal, this.#closeDeadline);
-  }
-
-  /** Runs the checks of a restore, and returns their warnings. */
-  validateRestore(checking: Steps<readonly Entry[]>, options: ReadOptions): Promise<string[]> {
-    const ticket = new WriteTicket();
-    const warnings: string[] = [];
-    const onWarning = (warning: string): void => void warnings.push(warning);
-    const result = this.#queue.exclusive(async () => {
-      await this.#prepareRestore(checking, ticket, { ...options, onWarning });
-      return warnings;
-    });
-    return awaitWrite(result, ticket, options.signal, this.#closeDeadline);
-  }
-
-  /** Everything that a restore does before its first write. */
-  async #prepareRestore(
-    checking: Steps<readonly Entry[]>,
-    ticket: WriteTicket,
-    { signal, onWarning }: RestoreOptions,
-  ): Promise<readonly Entry[]> {
-    ticket.throwIfAbandoned();
-    this.#lifecycle.checkAvailable();
-    // Validate inside the queue, so that revisions are created after those of earlier writes.
-    const entries = await this.#state.slices.run(checking);
-    if (this.#driver.checkReadable !== undefined)
-      await this.#driver.checkReadable({ verb: "restore" }, signal).catch((error: unknown) => {
-        throw withoutEffect(error);
-      });
-    // Other clients' writes affect which entries need writing or removing.
-    await this.#updater.catchUp();
-    await this.#checkWritten(entries, ticket, onWarning);
-    return entries;
-  }
-
-  /**
-   * Runs `Driver.check` on the entries that will be written. An entry-by-entry restore skips
-   * unchanged ones.
-   */
-  async #checkWritten(
-    entries: readonly Entry[],
-    ticket: WriteTicket,
-    onWarning: RestoreOptions["onWarning"],
-  ): Promise<void> {
-    if (this.#driver.check === undefined) return;
-    const { maxConcurrentWrites = defaultConcurrentWrites } = this.#driver;
-    const written =
-      this.#driver.replaceAll === undefined
-        ? await this.#state.slices.run(this.#state.missing(entries))
-        : entries;
-    await checkEntries(written, {
-      check: async (entry) => {
-        const { warnings = [] } = warningsOf(await this.#check(entry, entries));
-        for (const warning of warnings) onWarning?.(`${formatReference(entry.ref)}: ${warning}`);
-      },
-      limit: maxConcurrentWrites,
-      ticket,
-      clock: this.#clock,
-    });
   }
 
   /**
@@ -374,28 +290,13 @@ export class Writer {
     return async () => decision.answer(confirmed);
   }
 
-  /**
-   * Runs `Driver.check` and returns its warnings. Its errors always get outcome `none`, because
-   * nothing has been written yet.
-   */
-  async #check(entry: Entry, restored?: readonly Entry[]): Promise<readonly string[]> {
-    const warnings: string[] = [];
-    try {
-      await this.#driver.check?.(entry, restored, (line) => void warnings.push(line));
-      return warnings;
-    } catch (error) {
-      const { code, reason, field, retryable } = this.#driverFailure(error, "none");
-      throw new BackendError(code, reason, { field, retryable, outcome: "none", cause: error });
-    }
-  }
-
   async #confirm(entry: Entry): Promise<readonly string[]> {
     const warnings: string[] = [];
     try {
       await this.#driver.confirm?.(entry, (line) => void warnings.push(line));
       return warnings;
     } catch (error) {
-      throw this.#driverFailure(error, "none");
+      throw driverFailure(this.#lifecycle, error, "none");
     }
   }
 
@@ -416,7 +317,7 @@ export class Writer {
     return async () => {
       try {
         const result = await complete(written);
-        this.#inFlight.forget(ref);
+        this.#late.forget(ref);
         return result;
       } catch (error) {
         throw this.#failedWrite(ref, expected, error);
@@ -429,9 +330,9 @@ export class Writer {
    * have happened.
    */
   #failedWrite(ref: ResourceRef, expected: Expected, error: unknown): BackendError {
-    const failure = this.#driverFailure(error);
+    const failure = driverFailure(this.#lifecycle, error);
     if (failure.outcome !== "none") {
-      if (this.#updater.canCatchUp) this.#inFlight.add(ref, expected);
+      if (this.#updater.canCatchUp) this.#late.add(ref, expected);
       this.#indeterminate.add(ref);
     }
     return failure;
@@ -439,7 +340,7 @@ export class Writer {
 
   /** Whether these bytes are already stored and no earlier write can still replace them. */
   #isUnchanged({ ref, envelope, revision }: Entry, wanted: Uint8Array): boolean {
-    return equalBytes(envelope, wanted) && !this.#inFlight.mayReplace(ref, revision);
+    return equalBytes(envelope, wanted) && !this.#late.mayReplace(ref, revision);
   }
 
   /** Creates a revision. Nothing has been sent yet, so an unexpected error has outcome `none`. */
@@ -447,7 +348,7 @@ export class Writer {
     try {
       return this.#state.mintRevision(envelope);
     } catch (error) {
-      throw this.#driverFailure(error, "none");
+      throw driverFailure(this.#lifecycle, error, "none");
     }
   }
 
@@ -458,27 +359,6 @@ export class Writer {
   #expected(present: Entry | undefined, isUnconditional: boolean): Expected {
     if (!this.#updater.canCatchUp || isUnconditional) return undefined;
     return present?.revision ?? "absent";
-  }
-
-  /** Converts a driver's error to a BackendError. A StoreFailedError also fails the store. */
-  #driverFailure(error: unknown, outcome: "none" | "unknown" = "unknown"): BackendError {
-    if (error instanceof ForeignObjectError) return error;
-    if (error instanceof StoreFailedError) return this.#lifecycle.fail(error);
-    return BackendError.from(error, { outcome });
-  }
-
-  async #replaceAll(
-    replaceAll: NonNullable<Driver["replaceAll"]>,
-    entries: readonly Entry[],
-  ): Promise<void> {
-    try {
-      await this.#updater.replaced(entries, await replaceAll(entries));
-    } catch (error) {
-      const mayHaveHappened = !BackendError.is(error) || error.outcome !== "none";
-      if (mayHaveHappened && !(error instanceof StoreFailedError))
-        await this.#updater.replaceFailed(error);
-      throw error;
-    }
   }
 }
 

@@ -1,7 +1,7 @@
 /** Which revisions an indeterminate write can still replace. */
 
 import { expect, test } from "vitest";
-import { InFlightWrites } from "../../../src/backend/writes/in-flight-writes.ts";
+import { LateWrites } from "../../../src/backend/writes/late-writes.ts";
 import type { Revision } from "../../../src/contract/index.ts";
 
 const [ref, other] = [
@@ -11,7 +11,7 @@ const [ref, other] = [
 const [old, young] = ["1" as Revision, "2" as Revision];
 
 test("a write that expected a revision may land over that one", () => {
-  const late = new InFlightWrites();
+  const late = new LateWrites();
   late.add(ref, old);
   expect(late.mayReplace(ref, old)).toBe(true);
   expect(late.mayReplace(ref, young)).toBe(false);
@@ -19,20 +19,20 @@ test("a write that expected a revision may land over that one", () => {
 });
 
 test("an unconditional write may land over any revision", () => {
-  const late = new InFlightWrites();
+  const late = new LateWrites();
   late.add(ref, undefined);
   expect(late.mayReplace(ref, old)).toBe(true);
   expect(late.mayReplace(ref, young)).toBe(true);
 });
 
 test("a create-only write cannot replace an existing revision", () => {
-  const late = new InFlightWrites();
+  const late = new LateWrites();
   late.add(ref, "absent");
   expect(late.mayReplace(ref, old)).toBe(false);
 });
 
 test("a completed write clears all earlier ones", () => {
-  const late = new InFlightWrites();
+  const late = new LateWrites();
   for (const expected of [old, undefined]) late.add(ref, expected);
   late.forget(ref);
   expect(late.mayReplace(ref, old)).toBe(false);

@@ -9,7 +9,7 @@ import type { Expected } from "../driver.ts";
  * write can still take effect, so applying the same bytes must not be reported as `unchanged`.
  * Writing them again changes the revision and fences the old write.
  */
-export class InFlightWrites {
+export class LateWrites {
   readonly #expected = new Map<string, Set<Expected>>();
 
   add(ref: ResourceRef, expected: Expected): void {
