@@ -70,9 +70,9 @@ export function groupByTask(app: Application): void {
   });
 }
 
-function setCategory(reflection: DeclarationReflection, task: Task): void {
+export function setCategory(reflection: DeclarationReflection, title: string): void {
   // A function's comment belongs to its signature, where typedoc looks for the tag too.
   const documented = reflection.signatures?.[0] ?? reflection;
   documented.comment ??= new Comment();
-  documented.comment.blockTags.push(new CommentTag("@category", [{ kind: "text", text: task }]));
+  documented.comment.blockTags.push(new CommentTag("@category", [{ kind: "text", text: title }]));
 }

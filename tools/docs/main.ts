@@ -7,9 +7,10 @@
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { Application, Converter, OptionDefaults, type SourceReference } from "typedoc";
-import { documents } from "./documents.ts";
+import { documentGroups, documents } from "./documents.ts";
 import { entryPoints } from "./entry-points.ts";
 import { groupByTask, taskOrder } from "./group-by-task.ts";
+import { groupDocuments, groupOrder } from "./group-documents.ts";
 import { nameModules } from "./name-modules.ts";
 import { titleDocuments } from "./title-documents.ts";
 
@@ -23,6 +24,7 @@ const isWholeRepository = positionals.length === 0;
 const points = entryPoints(repository).filter(({ directory }) => isSelected(directory));
 if (points.length === 0) process.exit(0);
 const packageNames = [...new Set(points.map(({ packageName }) => packageName))];
+const groups = documentGroups(repository);
 
 const app = await Application.bootstrap({
   name: "engenho backends",
@@ -53,7 +55,7 @@ const app = await Application.bootstrap({
   // An implementer reads the required members first. Pages keep the order of `documents`.
   sort: ["required-first", "source-order"],
   sortEntryPoints: false,
-  categoryOrder: [...taskOrder],
+  categoryOrder: [...groupOrder(groups), ...taskOrder],
   headings: { readme: false, document: true },
   navigation: { includeFolders: false, includeCategories: true, includeGroups: false },
   highlightLanguages: [
@@ -70,6 +72,7 @@ const app = await Application.bootstrap({
 });
 nameModules(app, points);
 groupByTask(app);
+groupDocuments(app, groups);
 titleDocuments(app);
 app.converter.on(Converter.EVENT_RESOLVE_END, ({ project }) => {
   // Source files are named but not linked, because the repository has no fixed URL.

@@ -46,8 +46,8 @@ export class ChangeStream {
   #isLoading = false;
   /** A load that readers cannot see yet. Stream events go to it instead of the cache. */
   #staged: StagedLoad | undefined;
-  /** The request for a staged load's fence, while it is in flight. It never rejects. */
-  #fenceRequest: Promise<void> | undefined;
+  /** The request for a staged load's target, while it is in flight. It never rejects. */
+  #targetRequest: Promise<void> | undefined;
   /** Settles when the first load is published or fails. Undefined afterwards. */
   #opening: PromiseWithResolvers<void> | undefined;
   /** Connection attempts since the stream last advanced or a connection was stable. */
@@ -262,10 +262,10 @@ export class ChangeStream {
 
   /** Consumes one connection until it ends. If it ends in a gap, reloads the store. */
   async #follow(connection: Connection): Promise<void> {
-    // Request the fence only now, because some drivers need a running stream to answer `sync`.
-    if (this.#staged?.hasFence === false) {
-      this.#fenceRequest ??= this.#requestFence(this.#staged).finally(() => {
-        this.#fenceRequest = undefined;
+    // Request the target only now, because some drivers need a running stream to answer `sync`.
+    if (this.#staged?.hasTarget === false) {
+      this.#targetRequest ??= this.#requestTarget(this.#staged).finally(() => {
+        this.#targetRequest = undefined;
       });
     }
     const gap = await connection.follow(
@@ -292,7 +292,7 @@ export class ChangeStream {
   #apply(position: Position, changes: readonly StoreChange[]): void {
     if (this.#staged !== undefined) {
       this.#staged.apply(position, changes);
-      if (this.#staged.hasFence) this.#progressed();
+      if (this.#staged.hasTarget) this.#progressed();
       this.#publishIfReady();
       return;
     }
@@ -307,14 +307,14 @@ export class ChangeStream {
     this.#inferredGap = undefined;
     this.#isLoading = true;
     try {
-      // Without `sync`, the fence request is itself a load, and two loads must not overlap.
-      await this.#fenceRequest;
+      // Without `sync`, the target request is itself a load, and two loads must not overlap.
+      await this.#targetRequest;
       const load = new StagedLoad(await this.#reloader.load(connection), gap.reason);
       this.#liveness.reloaded();
       if (load.position < this.#received) this.#waiters.isSuspended = true;
-      // Without `sync`, the fence comes from a second load. Some drivers restart their stream with
+      // Without `sync`, the target comes from a second load. Some drivers restart their stream with
       // a gap on every load, so after one such attempt the load is published as it is.
-      if (abandoned !== undefined && this.#driver.sync === undefined) load.setFence(load.position);
+      if (abandoned !== undefined && this.#driver.sync === undefined) load.setTarget(load.position);
       this.#staged = load;
       this.#publishIfReady();
     } catch (error) {
@@ -336,11 +336,11 @@ export class ChangeStream {
   }
 
   /** Finds the position that a staged load must reach. A failure counts as a lost connection. */
-  async #requestFence(load: StagedLoad): Promise<void> {
+  async #requestTarget(load: StagedLoad): Promise<void> {
     try {
-      const fence = await this.#head.unchecked();
+      const target = await this.#head.unchecked();
       if (this.#isLoading) return;
-      load.setFence(fence);
+      load.setTarget(target);
       if (this.#opening !== undefined) this.#liveness.stall.restart();
       this.#publishIfReady();
     } catch (error) {

@@ -12,7 +12,7 @@ import { checkPosition } from "./event-order.ts";
  * can therefore be a mixture of states that never existed together, and replaying the stream over
  * them briefly brings back older versions.
  *
- * The fence is a position taken after the load has finished. Once the stream has been replayed up
+ * The target is a position taken after the load has finished. Once the stream has been replayed up
  * to it, every resource that changed during the load has been overwritten, and the state is exact.
  * Readers see nothing of the load until then.
  */
@@ -22,14 +22,14 @@ export class StagedLoad {
   readonly #cache: EntryCache;
   readonly #damage = new Damage();
   #position: Position;
-  #fence: Position | undefined;
+  #target: Position | undefined;
 
   constructor({ cache, damaged, position, consistent }: StoreContent, gapReason?: string) {
     this.gapReason = gapReason;
     this.#cache = cache;
     this.#damage.replaceAll(damaged);
     this.#position = checkPosition(position, "load");
-    if (consistent === true) this.#fence = this.#position;
+    if (consistent === true) this.#target = this.#position;
   }
 
   /** The position up to which the stream has been replayed. */
@@ -37,21 +37,21 @@ export class StagedLoad {
     return this.#position;
   }
 
-  get hasFence(): boolean {
-    return this.#fence !== undefined;
+  get hasTarget(): boolean {
+    return this.#target !== undefined;
   }
 
   /** Whether the content is exactly the system's state at `position`. */
   get isReady(): boolean {
-    return this.#fence !== undefined && this.#position >= this.#fence;
+    return this.#target !== undefined && this.#position >= this.#target;
   }
 
   get content(): StoreContent {
     return { cache: this.#cache, damaged: this.#damage.entries, position: this.#position };
   }
 
-  setFence(fence: Position): void {
-    this.#fence = fence;
+  setTarget(target: Position): void {
+    this.#target = target;
   }
 
   /** Replays one stream event. */
