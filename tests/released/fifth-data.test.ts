@@ -73,6 +73,21 @@ describe.each([
   });
 });
 
+test("a mix still takes in a store that is listed as retired", async () => {
+  const root = directoryWith(readRecord("mix").files);
+  const file = join(root, "cluster.yaml");
+  {
+    await using other = await openStore(join(root, "other"));
+    await other.apply("yaml", Buffer.from("{ apiVersion: v1, kind: Pod, metadata: { name: c } }"));
+  }
+  writeFileSync(
+    file,
+    readFileSync(file, "utf8").replace('"otherwise"', '"retired":["./other"],$&'),
+  );
+  await using store = await openStore(file);
+  expect((await store.list("Pod", undefined, "json")).items).toHaveLength(3);
+});
+
 test("a shared mix refuses the file that the release has replaced", async () => {
   const file = join(directoryWith(readRecord("shared-mix").files), "old.yaml");
   await expect(openStore(file, { backends })).rejects.toThrow("has replaced these routes");

@@ -8,9 +8,12 @@ import { join } from "node:path";
  * Those in README's table of pages come first, in its order. README itself is the front page.
  */
 export function documents(repository: string): string[] {
-  const others = globSync(["*.md", "docs/**/*.md", "examples/{,*/}README.md", "tools/README.md", "bench/*.md"], {
-    cwd: repository,
-  }).toSorted();
+  const others = globSync(
+    ["*.md", "docs/**/*.md", "examples/{,*/}README.md", "tools/README.md", "bench/*.md"],
+    {
+      cwd: repository,
+    },
+  ).toSorted();
   const paths = others.filter((path) => path !== "README.md").map((path) => join(repository, path));
   return [...new Set([...documentGroups(repository).keys(), ...paths])];
 }

@@ -51,6 +51,10 @@ export class Coordinator {
     return this.#hasRecordedRoutes;
   }
 
+  get #mayMove(): boolean {
+    return this.#mode === "create" || this.#purpose.isServing === true;
+  }
+
   get #isReadOnly(): boolean {
     return this.#mode === "read" || this.#mode === "preview";
   }
@@ -76,8 +80,11 @@ export class Coordinator {
   standing(): Standing {
     const { facts } = observe(this.#parts);
     const reading = decide(facts, this.#intent({ action: "read" }));
-    if (reading.answer === "wait") {
-      const reason = "a move has not finished: wait for it, or restart if it was interrupted";
+    const isMoving = this.#hasRecordedRoutes && reading.layout?.unfinished === "move";
+    if (reading.answer === "wait" || (reading.answer === "open" && isMoving)) {
+      if (this.#mayMove) return { state: "moving" };
+      const reason =
+        "a move has not finished: wait for it, or run engenho serve if it was interrupted";
       return { state: "paused", reason };
     }
     if (reading.answer === "refuse") {
@@ -129,7 +136,7 @@ export class Coordinator {
   }
 
   #intent({ action, forget = [] }: Request, survey?: Survey): Intent {
-    const mayMove = this.#mode === "create" || this.#purpose.isServing === true;
+    const mayMove = this.#mayMove;
     // A program is a reader until its first write, unless its file asks for a move.
     const movesNow = action === "read" && mayMove && (survey?.misplaced.length ?? 0) > 0;
     return {

@@ -7,9 +7,12 @@ import { diagnosticLines } from "../stores/store-reader.ts";
 import { type Part, readRecords, type Seen, seenNow } from "./part.ts";
 import { Sequence } from "./sequence.ts";
 
-/** An `unrecorded` handle may read, and has to write records before its next write. */
+/**
+ * An `unrecorded` handle has to write records before its next write. A `moving` one has to wait for
+ * a move, or take it over, before any call.
+ */
 export type Standing =
-  | { readonly state: "open" | "unrecorded"; readonly reason?: undefined }
+  | { readonly state: "open" | "unrecorded" | "moving"; readonly reason?: undefined }
   | { readonly state: "paused" | "ended"; readonly reason: string };
 
 interface FenceRules {
@@ -33,8 +36,7 @@ export class Fence {
   );
   readonly #recording = new SharedCall(
     async () => {
-      if (this.#standing.state === "unrecorded")
-        await this.change(async () => this.#rules.record?.());
+      if (this.#mustRecord(true)) await this.change(async () => this.#rules.record?.());
     },
     () => true,
   );
@@ -84,7 +86,7 @@ export class Fence {
     for (;;) {
       if (this.#standing.reason !== undefined) throw this.#refusal();
       if (isBehind()) await this.#reviewing.result();
-      else if (isWrite && this.#standing.state === "unrecorded") await this.#recording.result();
+      else if (this.#mustRecord(isWrite)) await this.#recording.result();
       else return part.changes;
     }
   }
@@ -129,6 +131,11 @@ export class Fence {
         return inner.close();
       },
     });
+  }
+
+  #mustRecord(isWrite: boolean): boolean {
+    const { state } = this.#standing;
+    return state === "moving" || (isWrite && state === "unrecorded");
   }
 
   async #review(): Promise<void> {

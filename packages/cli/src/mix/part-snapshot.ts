@@ -1,23 +1,62 @@
 /** Handles the record that comes with the snapshot of a single part. */
 
+import { isDeepStrictEqual } from "node:util";
 import { withoutRecord } from "@engenho/faces/internal";
-import { BackendError, decodeEnvelope, type SnapshotEntry } from "@engenho/sdk";
+import {
+  BackendError,
+  decodeEnvelope,
+  decodeSnapshot,
+  encodeEnvelope,
+  encodeSnapshot,
+  type SnapshotEntry,
+} from "@engenho/sdk";
 import { mixRecordKind } from "@engenho/sdk/internal";
 import type { Part } from "./part.ts";
-import { decodeRecord, encodeRecord, membershipsOf, type MixRecord, stateOf } from "./record.ts";
+import {
+  decodeRecord,
+  encodeRecord,
+  layoutsOf,
+  membershipsOf,
+  type MixRecord,
+  stateOf,
+} from "./record.ts";
 import { refuse } from "./refusals.ts";
 import { type Layout, type Membership, routeOf } from "./rules/layout.ts";
 
+/** In a snapshot only: says that it is of one part, although it has misplaced resources. */
+const partNote = "one part";
+
 /** Returns the snapshot's record, unless the snapshot is of a whole mix. */
 export function recordOfPart(entries: readonly SnapshotEntry[]): MixRecord | undefined {
-  const entry = entries.find(({ ref }) => ref.kind === mixRecordKind);
-  const record = entry && decodeRecord(decodeEnvelope(entry.envelope).payload, "the snapshot");
+  const record = recordIn(entries);
+  if (record?.notes.includes(partNote))
+    return { ...record, notes: record.notes.filter((note) => note !== partNote) };
   // A server that does not know records takes the one in `otherwise` for a resource of its mix.
   const isOfWholeMix = ({ part, layout }: Membership): boolean =>
     layout?.unfinished === null &&
     layout.routes.at(-1)?.part === part &&
     withoutRecord(entries).some(({ ref }) => routeOf(layout.routes, ref)?.part !== part);
   return membershipsOf(record).some(isOfWholeMix) ? undefined : record;
+}
+
+/** Makes sure that the snapshot of a part is not taken for that of its whole mix. */
+export function asSnapshotOfPart(snapshot: Uint8Array): Uint8Array {
+  const entries = decodeSnapshot(snapshot);
+  const record = recordIn(entries);
+  if (record === undefined || recordOfPart(entries) !== undefined) return snapshot;
+  const payload = encodeRecord({ ...record, notes: [...record.notes, partNote] });
+  return encodeSnapshot(
+    entries.map(({ ref, envelope }) => ({
+      ref,
+      envelope:
+        ref.kind === mixRecordKind ? encodeEnvelope({ ref, format: "json", payload }) : envelope,
+    })),
+  );
+}
+
+function recordIn(entries: readonly SnapshotEntry[]): MixRecord | undefined {
+  const entry = entries.find(({ ref }) => ref.kind === mixRecordKind);
+  return entry && decodeRecord(decodeEnvelope(entry.envelope).payload, "the snapshot");
 }
 
 /** @throws BackendError `conflict` if the record is that of one of several stores of this mix. */
@@ -59,9 +98,12 @@ export async function restoreWithRecord(
 /** A part that is filled from another mix, as for a staging copy, stays a part of its own. */
 function keepsRecord({ record, key }: Part, source: MixRecord): boolean {
   if (stateOf(record) === stateOf(source)) return true;
-  const sourceMixes = new Set(membershipsOf(source).map(({ layout }) => layout?.mix));
-  return membershipsOf(record).some(
-    ({ layout }) =>
-      !sourceMixes.has(layout?.mix) && layout?.parts.some(({ keys }) => keys.includes(key)),
-  );
+  const keysOf = ({ parts }: Layout): readonly string[] => parts.flatMap(({ keys }) => keys);
+  const own = layoutsOf(record).find((layout) => keysOf(layout).includes(key));
+  if (own === undefined) return false;
+  const theirs = layoutsOf(source).find(({ mix }) => mix === own.mix);
+  if (theirs === undefined) return true;
+  // A copy of all parts has the same ids at other locations.
+  const isElsewhere = !keysOf(theirs).some((one) => keysOf(own).includes(one));
+  return isElsewhere && isDeepStrictEqual(theirs.routes, own.routes);
 }

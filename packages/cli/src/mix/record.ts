@@ -45,6 +45,10 @@ export function membershipsOf(
   return record.mixes.map((membership) => upgrade(membership, context));
 }
 
+export function layoutsOf(record: MixRecord | undefined): readonly Layout[] {
+  return membershipsOf(record).flatMap(({ layout }) => layout ?? []);
+}
+
 /** Differs after every write that counts as a change. A note does not. */
 export function stateOf(record: MixRecord | undefined): string {
   const states = membershipsOf(record).map(({ part, layout, leaving }) => ({
@@ -74,7 +78,7 @@ function isLayout(layout: Partial<Layout> | undefined): boolean {
 }
 
 function isRecordedPart(value: Partial<RecordedPart> | null): boolean {
-  return isTexts([value?.id, value?.address]) && isTexts(value?.keys);
+  return isTexts([value?.id, value?.address]) && isTexts(value?.keys) && isTexts(value.earlierKeys);
 }
 
 function isTexts(value: unknown): value is readonly string[] {

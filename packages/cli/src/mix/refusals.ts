@@ -55,8 +55,11 @@ export function lossOf(problem: Problem): string | undefined {
     case "missing":
       return `gives up the resources of ${problem.match.part.address}, so that a garbage collector deletes what only they owned`;
     case "old":
-    case "copy":
-      return `gives up every change since the copy ${problem.match.store?.address} was made`;
+    case "copy": {
+      const { match } = problem;
+      const original = match.original ? ` and makes ${originalOf(match)} an old copy` : "";
+      return `gives up every change since the copy ${match.store?.address} was made${original}`;
+    }
     case "taken":
     case "shared":
       return `takes ${problem.member.store.address} away from the other mix`;
@@ -82,7 +85,7 @@ function describe(parts: Parts, decision: Decision, problem: Problem): string | 
     case "missing":
       return describeMissing(parts, decision, problem.match);
     case "old":
-      return `${problem.match.store?.address} is an old copy of the part ${problem.match.part.address}, so it may lack resources or have deleted ones: use the current one`;
+      return describeOld(decision, problem.match);
     case "copy": {
       const state = problem.match.original === "locked" ? "is in use" : "has other content";
       return `${problem.match.store?.address} is a copy of the part ${originalOf(problem.match)}, which ${state}: use the original, or stop its writers and copy it again`;
@@ -115,6 +118,16 @@ function describe(parts: Parts, decision: Decision, problem: Problem): string | 
       break;
   }
   return undefined;
+}
+
+/** If a whole mix has been copied, the mistake may be in the other stores' addresses. */
+function describeOld({ matches }: Decision, match: Match): string {
+  const { store, part, isCopy } = match;
+  const problem = `${store?.address} is an old copy of the part ${isCopy ? originalOf(match) : part.address}`;
+  const sound = matches.flatMap((one) => (one.fault ? [] : (one.store?.address ?? [])));
+  return isCopy && sound.length > 0
+    ? `${problem}, which is the one that belongs with ${sound.join(", ")}: correct whichever address is wrong`
+    : `${problem}, so it may lack resources or have deleted ones: use the current one`;
 }
 
 function describeMissing(parts: Parts, { layout, file }: Decision, { part, store }: Match): string {

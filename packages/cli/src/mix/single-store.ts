@@ -7,8 +7,8 @@ import type { OpenPurpose } from "../stores/open-options.ts";
 import { Fence, type Standing } from "./fence.ts";
 import { FencedPart } from "./fenced-part.ts";
 import type { Part } from "./part.ts";
-import { recordOfPart, restoreWithRecord } from "./part-snapshot.ts";
-import { membershipsOf } from "./record.ts";
+import { asSnapshotOfPart, recordOfPart, restoreWithRecord } from "./part-snapshot.ts";
+import { layoutsOf, membershipsOf } from "./record.ts";
 import { refuse } from "./refusals.ts";
 import { isOfPart, type Layout } from "./rules/layout.ts";
 
@@ -31,7 +31,7 @@ export async function asSingleStore(
     // These callers take the store for a whole one, and must stop if it is split.
     const isWhole = isFromFile || purpose.isServing === true;
     if (!isWhole || !part.isShared || !part.needsFence) return store;
-    const opened = layoutsOf(part);
+    const opened = layoutsOf(part.record);
     const fence = new Fence({ parts: () => [part], standing: () => standingOf(part, opened) });
     return fence.around(new FencedPart(fence, part, store).store);
   } catch (error) {
@@ -43,6 +43,7 @@ export async function asSingleStore(
 function viewOf(part: Part, { restore }: OpenPurpose): StoreBackend {
   const view = part.slot.view();
   return wrapBackend(view, {
+    snapshot: (options) => view.snapshot(options).then(asSnapshotOfPart),
     async restore(snapshot, options) {
       const entries = decodeSnapshot(snapshot);
       const resources = encodeSnapshot(withoutRecord(entries));
@@ -53,12 +54,8 @@ function viewOf(part: Part, { restore }: OpenPurpose): StoreBackend {
   });
 }
 
-function layoutsOf({ record }: Part): readonly Layout[] {
-  return membershipsOf(record).flatMap(({ layout }) => layout ?? []);
-}
-
 function standingOf(part: Part, opened: readonly Layout[]): Standing {
-  const layouts = layoutsOf(part);
+  const layouts = layoutsOf(part.record);
   const routesOf = (some: readonly Layout[]): unknown => some.map(({ routes }) => routes);
   if (!isDeepStrictEqual(routesOf(layouts), routesOf(opened))) {
     const reason =

@@ -9,7 +9,7 @@ import {
   type RecordedRoute,
 } from "./rules/layout.ts";
 
-type Part1 = Omit<RecordedPart, "keys"> & { readonly key: string };
+type Part1 = Omit<RecordedPart, "keys" | "earlierKeys"> & { readonly key: string };
 
 interface Layout1 extends Pick<
   Layout,
@@ -61,6 +61,11 @@ export function upgrade(
       parts.some(({ id }) => id === one.part) && (one.layout?.generation ?? Infinity) >= oldest,
   );
   const unnoted = [...(previous ? [previous.routes] : []), ...(context.hasNotes ? [] : [routes])];
+  // Version 1 shows that its last change has retired a part, but not which address that had.
+  const hasRetired = previous?.routes.some(
+    (route) => route.part !== null && !layout.parts.some(({ id }) => id === route.part),
+  );
+  const retired = hasRetired ? context.retired : [];
   return {
     part,
     layout: {
@@ -68,12 +73,12 @@ export function upgrade(
       generation,
       stamp,
       replaces: [...new Set(current.map(stampOf))].filter((one) => one !== stamp),
-      parts: parts.map(({ key, ...rest }) => ({ ...rest, keys: [key] })),
+      parts: parts.map(({ key, ...rest }) => ({ ...rest, keys: [key], earlierKeys: [] })),
       routes: converted(routes),
       writer,
       isAdopted,
       earlierRoutes: unnoted.map(converted),
-      formerAddresses: context.retired.filter((one) => !parts.some((it) => it.address === one)),
+      formerAddresses: retired.filter((one) => !parts.some((it) => it.address === one)),
       unfinished,
     },
   };

@@ -189,3 +189,24 @@ test("a snapshot of all parts is restored although it has the record of one", as
   );
   expect(await names("secrets", site.file)).toBe("secret/login");
 });
+
+test("a part's snapshot with a misplaced resource does not pass for all parts", async () => {
+  const site = await siteWith(split);
+  await filled(site.path("rest"), secret("stray"));
+  await engenho("snapshot", site.path("rest"), site.path("saved"));
+  await engenho("delete", "secret", "stray", "-s", site.path("rest"));
+  const refusal = await site.refusal("restore", site.file, site.path("saved"), "--replace");
+  expect(refusal).toContain("only the part ./rest");
+});
+
+test("a copied project can be refreshed from the original, but not mixed with it", async () => {
+  const [live, staging] = [await siteWith(split), await siteWith(split, "")];
+  await cp(live.root, staging.root, { recursive: true });
+  await staging.apply(secret("test"));
+  await engenho("copy", live.path("secrets"), staging.path("secrets"), "--replace");
+  expect(await staging.shown()).toBe(both);
+  await live.route(secretsIn(staging.path("secrets")));
+  const refusal = await live.refusal();
+  expect(refusal).toContain(`belongs with ${staging.path("secrets")}`);
+  expect(refusal).toContain(`makes ${staging.path("rest")} an old copy`);
+});

@@ -229,4 +229,29 @@ test("a copy whose original is down opens with a warning, and the original is th
   const output = expect.stringContaining("cannot be examined");
   expect(await run(["serve", next], { UNREACHABLE: "vol:two" })).toEqual({ status: 0, output });
   expect(await run(["serve", first])).toEqual(failed("vol:two is an old copy"));
+
+  // The rebuilt original is a copy like any other, and not another spelling.
+  await run(["copy", "vol:copy", "vol:two", "--replace"]);
+  await using server = await open(next);
+  await put(server, login, 2);
+  expect(await run(["serve", first])).toEqual(failed("which has other content"));
+});
+
+test("replicas that spell every address differently do not disturb each other", async () => {
+  const { file, first } = await mixWith(after);
+  const other = file(routing(["Lease", "Secret"], "vol:two@other", "vol:one@other"));
+  await run(["serve", other]);
+  await using one = await open(first);
+  await using two = await open(other);
+  for (const [value, store] of [one, two, one, two].entries()) await put(store, login, value);
+  expect(await shownBy(first)).toEqual({ ...stored, [login]: 3 });
+});
+
+test("a running handle completes a move by its own routes whose mover was killed", async () => {
+  const { first } = await mixWith(after);
+  await using server = await open(first);
+  await using direct = await open("vol:one");
+  await put(direct, "Secret default/stray", 2);
+  await (await runUntil(["serve", first], ({ kind }) => kind === "Secret")).kill();
+  expect((await server.list("Secret", undefined, "json")).items).toHaveLength(2);
 });

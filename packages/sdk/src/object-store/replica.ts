@@ -66,6 +66,8 @@ export class Replica {
   hasFailed = false;
   /** The positions of the stray commits that lie beyond the end of the log. */
   strays: readonly number[] = [];
+  /** The position of the last stray commit that the state has passed. */
+  lastStray: number | undefined;
   readonly #requests: Requests;
   readonly #observer: ReplicaObserver | undefined;
   /** Whether no reader has seen the state yet, so that it may skip to the newest checkpoint. */
@@ -254,6 +256,7 @@ export class Replica {
       const follows = stored.history.at(-1) === this.state.id;
       if (!follows && stored !== commits[0]) return false;
       const commit = follows ? stored : this.#inPlaceOfStray(stored);
+      if (!follows) this.lastStray = commit.position;
       const changes = this.state.apply(commit);
       this.#changedAt = this.#requests.now();
       this.#observer?.applied(commit, changes);

@@ -45,6 +45,7 @@ test.for(cases)(
       expect([await namesIn(fresh), await namesIn(other)]).toEqual([names, names]);
       await write();
     }
+    expect("warnings" in other.diagnostics()).toBe(refilled <= lost);
   },
 );
 

@@ -19,6 +19,8 @@ export interface RecordedPart {
   readonly address: string;
   /** The `key` of each spelling of its location. The last one belongs to `address`. */
   readonly keys: readonly string[];
+  /** Earlier keys that were not examined. Each may be another spelling, or an old copy. */
+  readonly earlierKeys: readonly string[];
   /** If false, the part is recognized by its key or address. */
   readonly hasRecord: boolean;
 }

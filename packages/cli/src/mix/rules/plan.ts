@@ -82,9 +82,11 @@ class Planner {
     if (this.#comparison.changesRoutes || parts.length !== this.#staying.length) return false;
     return this.#staying.every(({ store, match, membership, keepsRecord }) => {
       if (match === undefined || match.fault !== undefined) return false;
-      // An earlier key may be an original that could not be reached, and must not get this stamp.
-      const needsStamp = keepsRecord && stampOf(membership) !== stamp;
-      return match.part.keys.slice(needsStamp ? -1 : 0).includes(store.key);
+      if (match.part.keys.includes(store.key)) return true;
+      // Replicas that spell an address differently must not keep changing the record.
+      const hasStamp = !keepsRecord || stampOf(membership) === stamp;
+      const isCopy = typeof match.original === "object";
+      return hasStamp && !isCopy && match.part.earlierKeys.includes(store.key);
     });
   }
 
@@ -275,9 +277,12 @@ function settled(layout: Layout): Layout {
 
 function recordedPartOf({ id, store, match, keepsRecord }: Member): RecordedPart {
   const { address, key, isShared } = store;
-  // An address that cannot be reached from here may be another replica's spelling.
-  const keepsSpellings =
-    isShared && match && (isAtKey(store, match.part) || match.original === "unreachable");
-  const others = keepsSpellings ? match.part.keys.filter((one) => one !== key) : [];
-  return { id, address, keys: [...others, key], hasRecord: keepsRecord };
+  const part = { id, address, keys: [key], earlierKeys: [], hasRecord: keepsRecord };
+  // A directory has one spelling, and an original that was examined is another store.
+  if (!isShared || match === undefined || typeof match.original === "object") return part;
+  const keys = match.part.keys.filter((one) => one !== key);
+  const earlierKeys = match.part.earlierKeys.filter((one) => one !== key);
+  return isAtKey(store, match.part)
+    ? { ...part, keys: [...keys, key], earlierKeys }
+    : { ...part, earlierKeys: [...earlierKeys, ...keys] };
 }
