@@ -13,7 +13,7 @@ import { copyRepository } from "../../tools/workspace/copy-repository.ts";
 import { runCommand } from "../run-command.ts";
 import { codeBlocks } from "./code-blocks.ts";
 import { newcomersEnvironment } from "./newcomers-environment.ts";
-import { readmeBackend } from "./readme-backend.ts";
+import { mapBackend } from "./map-backend.ts";
 import { realKubectl, serve } from "./serve.ts";
 import { commandPart, partVerdict, withPart } from "./suite-part.ts";
 
@@ -52,7 +52,7 @@ beforeAll(async () => {
     "git -c user.name=test -c user.email=test@example.com commit --quiet --message=test";
   await shell(`git init --quiet && git add --all && ${commit}`, join(place, "clone"));
   await shell(`npm init --yes && npm install git+file://${place}/clone`);
-  await writeFile(join(project, "my-backend.ts"), readmeBackend);
+  await writeFile(join(project, "my-backend.ts"), mapBackend);
 }, timeout);
 
 afterAll(() => rm(place, { recursive: true, force: true }));

@@ -22,13 +22,13 @@ import { runCommand } from "../run-command.ts";
 import { codeBlocks } from "./code-blocks.ts";
 import { type LocalRegistry, startRegistry } from "./local-registry.ts";
 import { newcomersEnvironment } from "./newcomers-environment.ts";
-import { readmeBackend } from "./readme-backend.ts";
+import { mapBackend } from "./map-backend.ts";
 
 const repository = join(import.meta.dirname, "../..");
 const readme = codeBlocks(readFileSync(join(repository, "README.md"), "utf8"));
 const programs = {
   "package.json": '{ "private": true, "type": "module" }',
-  "my-backend.ts": readmeBackend,
+  "my-backend.ts": mapBackend,
   "mix.ts": readme.find(({ code }) => code.includes("await mix("))?.code ?? "",
   "alone.ts": `import { createFsBackend } from "@engenho/backend-fs";
     import type { StoreBackend } from "@engenho/sdk";

@@ -10,7 +10,7 @@ import { afterAll, beforeAll, describe, expect, inject, test } from "vitest";
 import { runCommand } from "../run-command.ts";
 import { newestNode, newestVersion } from "./newest-node.ts";
 import { oldestNode } from "./oldest-node.ts";
-import { readmeBackend } from "./readme-backend.ts";
+import { mapBackend } from "./map-backend.ts";
 import { commandPart, quickMode } from "./suite-part.ts";
 
 const modules = join(import.meta.dirname, "../../node_modules");
@@ -32,7 +32,7 @@ beforeAll(async () => {
     dependencies: Object.fromEntries(dependencies),
   };
   await writeFile(join(project, "package.json"), JSON.stringify(manifest));
-  await writeFile(join(project, "my-backend.ts"), readmeBackend);
+  await writeFile(join(project, "my-backend.ts"), mapBackend);
   const args = ["install", "--prefer-offline", "--no-audit", "--no-fund"];
   const { code, output } = await runCommand("npm", args, project, outsideEnvironment());
   if (code !== 0) throw new Error(`npm install failed:\n${output}`);

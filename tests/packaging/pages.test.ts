@@ -31,7 +31,7 @@ import { publishedPackages, readManifest } from "../../tools/workspace/published
 import { runCommand } from "../run-command.ts";
 import { type CodeBlock, codeBlocks } from "./code-blocks.ts";
 import { newcomersEnvironment } from "./newcomers-environment.ts";
-import { type Reader, runBlock, shownOutput } from "./run-block.ts";
+import { type Reader, runBlock, shownOutput, shownStatus } from "./run-block.ts";
 
 const repository = join(import.meta.dirname, "../..");
 /** The soak installs what each README names. Otherwise all pages share one installation. */
@@ -107,7 +107,11 @@ describe.each([...readmes("packages"), ...manualPages()].filter(({ blocks }) => 
       await writeFile(join(directory, "package.json"), '{ "private": true, "type": "module" }');
       if (!installsEach || !blocks.some(isInstallation))
         await symlink(join(place, "installed/node_modules"), join(directory, "node_modules"));
-      reader = { directory, environment, rewrite: (code) => fromTarballs(inPlace(code)) };
+      reader = {
+        directory,
+        environment: { ...environment },
+        rewrite: (code) => fromTarballs(inPlace(code)),
+      };
     });
 
     test.for(blocks)("line $line: $language", async (block, { skip }) => {
@@ -156,7 +160,8 @@ test.each([...readmes("packages"), ...readmes("examples"), ...manualPages()])(
     const all = codeBlocks(readFileSync(join(repository, path), "utf8"));
     const unknown = all.filter(
       ({ language, mode }) =>
-        !["ts", "sh", ...shownOnly].includes(language) || !["", "no-run", "excerpt"].includes(mode),
+        !["ts", "sh", ...shownOnly].includes(language) ||
+        !["", "no-run", "excerpt", "output", "failure"].includes(mode),
     );
     expect(unknown.map(({ line, language }) => `${path}:${line}: ${language}`)).toEqual([]);
   },
@@ -164,7 +169,7 @@ test.each([...readmes("packages"), ...readmes("examples"), ...manualPages()])(
 
 async function expectToWork(block: CodeBlock, reader: Reader, path: string): Promise<void> {
   const { code, output } = await runBlock(block, reader);
-  expect(code, `${path}:${block.line} fails:\n${output}`).toBe(0);
+  expect(code, `${path}:${block.line} fails:\n${output}`).toBe(shownStatus(block));
   for (const shown of shownOutput(block)) {
     expect(output, `${path}:${block.line} shows what it does not write`).toContain(shown);
   }

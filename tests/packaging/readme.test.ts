@@ -11,7 +11,7 @@ import { copyRepository } from "../../tools/workspace/copy-repository.ts";
 import { runCommand } from "../run-command.ts";
 import { codeBlocks } from "./code-blocks.ts";
 import { newcomersEnvironment } from "./newcomers-environment.ts";
-import { runBlock, shownOutput } from "./run-block.ts";
+import { runBlock, shownOutput, shownStatus } from "./run-block.ts";
 import { realKubectl, serve } from "./serve.ts";
 
 const repository = join(import.meta.dirname, "../..");
@@ -79,7 +79,7 @@ test.for(inProject.filter((block) => !serving.includes(block)))(
       rewrite: (text: string) => text,
     };
     const { code, output } = await runBlock(block, reader);
-    expect(code, output).toBe(0);
+    expect(code, output).toBe(shownStatus(block));
     for (const shown of shownOutput(block)) expect(output).toContain(shown);
   },
 );

@@ -23,7 +23,7 @@ export interface Reader {
  * number.
  */
 function fileName({ code, line }: CodeBlock): string {
-  return /^\/\/ ([\w.-]+\.ts)\n/.exec(code)?.[1] ?? `readme-${line}.ts`;
+  return /^\/\/ ([\w./-]+\.ts)\n/.exec(code)?.[1] ?? `readme-${line}.ts`;
 }
 
 /**
@@ -37,8 +37,13 @@ export async function runBlock(block: CodeBlock, reader: Reader): Promise<Comman
   if (block.mode === "excerpt") return await checkExcerpt(code);
   if (block.language === "sh" && block.mode === "no-run")
     return runCommand("bash", ["-n", "-c", code], directory);
-  if (block.language === "sh")
-    return runCommand("bash", ["-euc", withPart(code)], directory, environment);
+  if (block.language === "sh") {
+    const result = await runCommand("bash", ["-euc", withPart(code)], directory, environment);
+    // The reader types all blocks of a page into one shell.
+    const backends = /^export ENGENHO_BACKENDS=(\S+)$/m.exec(code)?.[1];
+    if (backends !== undefined) environment["ENGENHO_BACKENDS"] = backends;
+    return result;
+  }
 
   const name = fileName(block);
   await writeFile(join(directory, name), code);
@@ -84,8 +89,16 @@ function checkTypes(name: string, directory: string): Promise<CommandResult> {
   return runCommand("tsc", [...language, ...imports, ...types, name], directory);
 }
 
-/** The output that a block promises: the comment after each top-level `console.log`. */
-export function shownOutput({ code, mode }: CodeBlock): readonly string[] {
+export function shownStatus({ result }: CodeBlock): number {
+  return result?.mode === "failure" ? 1 : 0;
+}
+
+/**
+ * The output that a block promises: the lines of its result, in which `…` stands for any text, or
+ * the comment after each top-level `console.log`.
+ */
+export function shownOutput({ code, mode, result }: CodeBlock): readonly string[] {
   if (mode !== "") return [];
+  if (result !== undefined) return result.code.split(/[\n…]/).map((text) => text.trim());
   return [...code.matchAll(/^console\.log\(.*\/\/ (.*)$/gm)].map(([, output]) => output ?? "");
 }

@@ -15,8 +15,8 @@ export const commandPart: readonly string[] = isSoak ? [] : ["--filter", `/${par
 /** For the `conformance` command: every requirement, but only small stores. */
 export const quickMode: readonly string[] = isSoak ? [] : ["--lives=1"];
 
-/** For vitest. */
-export const vitestPart: readonly string[] = isSoak ? [] : ["--testNamePattern", part];
+/** For vitest. It includes the requirement that the manual adds. */
+export const vitestPart: readonly string[] = isSoak ? [] : ["--testNamePattern", `${part}|MINE-`];
 
 /** How the command's last line starts when those requirements pass. */
 export const partVerdict: string = isSoak ? "Conformant" : "Conformant in what was selected";

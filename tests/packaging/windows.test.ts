@@ -48,11 +48,13 @@ afterAll(async () => {
 test("the tutorial's SQLite backend is conformant, with its kill tests", { timeout }, async () => {
   const page = readFileSync(join(import.meta.dirname, "../../docs/writing-a-backend.md"), "utf8");
   for (const { code } of codeBlocks(page)) {
-    const name = /^\/\/ (sqlite[\w-]*\.ts)\n/.exec(code)?.[1];
+    const name = /^\/\/ sqlite\/src\/(\w+\.ts)\n/.exec(code)?.[1];
     if (name !== undefined) writeFileSync(join(project, name), code);
   }
   const args = [
-    String.raw`.\sqlite-subject.ts`,
+    "sqlite:shop",
+    "--backend",
+    String.raw`sqlite=.\plugin.ts`,
     ...quickMode,
     ...part("DUR-00[12]"),
     "--workers=2",

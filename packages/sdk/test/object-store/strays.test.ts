@@ -96,8 +96,9 @@ test("busy writers keep every write that began after the backup was put back", a
       for (let index = 0; index < 6; index++) {
         const [name, isAfter] = [`w${writer}-${index}`, count >= at + later];
         const [result] = await Promise.allSettled([store.apply("native", body(name))]);
-        if (result.status === "rejected") expect(result.reason.code).toBe("unavailable");
-        else if (isAfter) kept.push(name);
+        if (result.status === "rejected" && result.reason.code !== "unavailable")
+          throw result.reason;
+        if (result.status === "fulfilled" && isAfter) kept.push(name);
         await settle();
       }
     });

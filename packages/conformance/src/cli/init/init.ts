@@ -79,7 +79,7 @@ const options = {
 function nextSteps({ name, scheme, start, kit }: Project, directory: string): string[] {
   const files = [
     ...Object.entries(start.sources),
-    ["conformance.ts", "tells the suite how to open a store"],
+    ["conformance.ts", "names the address that the suite tests"],
   ];
   const address = `${scheme}:${start.server ?? "demo"}`;
   const commands = [

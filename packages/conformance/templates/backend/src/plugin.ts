@@ -26,6 +26,7 @@ export const plugin: BackendPlugin = {
     scratch: (address, name) => address.replace(/\?|$/, (rest) => `-${name}${rest}`),
     // Remove everything that the scratch store at the given address holds. A closed Map is gone.
     destroy: async () => {},
-    // Add `copy(from, to)` once the backend declares durability, to enable the crash tests.
+    // Add `copy(from, to)` once the backend declares durability, to enable the crash tests, and
+    // `truncate(address, ref)` for the corruption tests.
   },
 };
