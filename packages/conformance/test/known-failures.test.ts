@@ -7,6 +7,7 @@ import { violate } from "../src/checks/assertions.ts";
 import { stressScenarios } from "../src/checks/scenarios/index.ts";
 import { sizedStep, step } from "../src/checks/scenarios/step.ts";
 import { requirements, type Subject, wrapSubject } from "../src/index.ts";
+import { coreMust } from "../src/requirements/chapters.ts";
 import { oneLineBugs } from "./support/one-line-bugs.ts";
 import { fakeSubject, requirement, runAll, runOne } from "./support/fake-backend.ts";
 import { runCommand } from "./support/run-command.ts";
@@ -85,4 +86,19 @@ test.each([
     knownFailures: { "CORE-082": "accepted" },
   });
   expect(report.requirements.some(({ status }) => status === "failed")).toBe(fails);
+});
+
+// Vitest's `maxConcurrency` counts tests, so it cannot limit the parts of one.
+test("outside the command, known failures do not make one check's scenarios overlap", async () => {
+  const events: string[] = [];
+  const slow = step(async () => {
+    events.push("start");
+    await sleep(50);
+    events.push("end");
+  });
+  const check = stressScenarios({ scripts: [[slow], [slow]], stepPool: [] });
+  // Unlike `requirement`, this keeps the check's `parts`.
+  const stress = coreMust({ id: "T-2", title: "two scenarios", why: "a test", check });
+  await runAll([known, stress], subject, { knownFailures });
+  expect(events).toEqual(["start", "end", "start", "end"]);
 });

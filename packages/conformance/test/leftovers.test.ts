@@ -9,10 +9,15 @@ import {
   mkdtempSync,
   readdirSync,
   rmSync,
+  writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { expect, onTestFinished, test } from "vitest";
+import { createInMemoryBackend } from "@engenho/sdk";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { resolveSettings } from "../src/stores/check-settings.ts";
+import { OpenStores } from "../src/stores/open-stores.ts";
+import { fakeSubject } from "./support/fake-backend.ts";
 import { runCommand } from "./support/run-command.ts";
 
 const subject = "test/fixtures/stores-on-server.ts";
@@ -66,6 +71,42 @@ test("a run removes the stores of a killed run, and no others", async () => {
   await killed;
   const foreign = JSON.stringify({ directory: server, seed: 1, state: "open" });
   for (const file of notes()) appendFileSync(file, `\n${foreign}\nnull\n{"direc`);
+  // Another subject with the same name must not use up the notes.
+  const namesake = join(server, "../namesake.mjs");
+  writeFileSync(namesake, 'export default { name: "server", open() {} };');
+  const refused = await runCommand([namesake, ...passing], environment);
+  expect(refused.status).toBe(2);
   expect((await runCommand(passing, environment)).stdout).toContain("removed 1 leftover");
   expect([readdirSync(server), notes()]).toEqual([["conformance-of-another-user"], []]);
+});
+
+test("a check that goes on after its timeout cannot discard a kept store", async () => {
+  let directory = "";
+  onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
+  const cleanup = vi.fn<() => Promise<void>>();
+  const noting = fakeSubject({
+    open(context) {
+      directory = context.directory;
+      return createInMemoryBackend();
+    },
+    cleanup,
+  });
+  const stores = new OpenStores(noting, { ...resolveSettings({}), keep: true });
+  const store = await stores.openFresh();
+  stores.keep([directory]);
+  await stores.close(30_000);
+  await store.discard();
+  expect([cleanup.mock.calls, existsSync(directory)]).toEqual([[], true]);
+});
+
+test("a store that cannot be removed is named, with the way to forget it", async () => {
+  const { server, environment, notes } = setUp();
+  await runCommand([subject, "--filter", "CORE-083", "--keep"], environment);
+  const [name = ""] = readdirSync(server);
+  // The subject's cleanup fails on a directory.
+  rmSync(join(server, name));
+  mkdirSync(join(server, name));
+  const { status, stdout } = await runCommand([subject, "--remove-kept"], environment);
+  expect(status).toBe(2);
+  expect(stdout).toContain(`remove ${name} yourself and delete ${notes()[0]}`);
 });

@@ -6,6 +6,7 @@ import { makeReportDirectory } from "../report/write-reports.ts";
 import { makeTemporaryDirectory } from "../stores/leaks/temporary-directories.ts";
 import { type Removal, removeLeftovers } from "../stores/store-notes.ts";
 import { errorLine } from "../subject/error-line.ts";
+import { refuseSameNames } from "../subject/refuse-same-names.ts";
 import type { Subject } from "../subject/subject.ts";
 import { cachePathOf } from "./last-failures.ts";
 import type { ExitStatus } from "./subcommand.ts";
@@ -18,6 +19,8 @@ export async function withStoreNotes<T>(
   terminal: Terminal,
   run: (noteDirectories: ReadonlyMap<string, string>) => Promise<T>,
 ): Promise<T> {
+  // One subject's `cleanup` would otherwise get the notes of another.
+  refuseSameNames(targets.map(({ subject }) => subject));
   const directories = new Map<string, string>();
   for (const each of targets) directories.set(each.subject.name, await writableNotes(each));
   const cleanUp = async (): Promise<void> => {

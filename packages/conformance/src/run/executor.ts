@@ -14,7 +14,7 @@ export interface Executor {
   /** The number of tasks to run at once, over all processes. */
   readonly concurrency: number;
   /**
-   * Whether each scenario of a stress requirement is a task. That shortens the run, but which of
+   * Whether the scenarios of a stress requirement run at once. That shortens the run, but which of
    * several failing scenarios is reported then depends on timing.
    */
   readonly splitsScenarios: boolean;

@@ -151,7 +151,10 @@ export class RunLoop {
     return problems.flatMap((problem) => formsOf(describeRequirement(requirement), problem));
   }
 
-  async #runTask(task: Task, { attempts, failed }: Progress): Promise<void> {
+  async #runTask(task: Task, { attempts, tasks, failed }: Progress): Promise<void> {
+    // Vitest limits the number of tests at once, which holds only if each runs one part at a time.
+    const previous = tasks.at(-1);
+    if (previous !== undefined && !this.#options.executor.splitsScenarios) await previous;
     const signal = AbortSignal.any([this.#options.signal, failed.signal]);
     const first = await this.#admission.run(task.requirement, signal, () =>
       this.#attempt(task, signal),

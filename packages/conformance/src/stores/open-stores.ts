@@ -87,6 +87,8 @@ export class OpenStores {
       whileOpen: (action) => this.#whileOpen(action),
       openInstance: (opening, onStep) => this.#openInstance(opening, onStep),
       removeDirectory: async (directory) => {
+        // A check that timed out may go on once its handles are closed.
+        if (this.#kept.has(directory)) return;
         await this.#cleanUp(directory);
         this.#directories.delete(directory);
         await removeTemporaryDirectory(directory);

@@ -15,6 +15,7 @@ import {
 import { hostname } from "node:os";
 import { basename, isAbsolute, join } from "node:path";
 import { errorLine } from "../subject/error-line.ts";
+import { storeName } from "../subject/store-name.ts";
 import type { Subject } from "../subject/subject.ts";
 import { removeTemporaryDirectory } from "./leaks/temporary-directories.ts";
 import { settleWithin, timedOut } from "./timing/deadline.ts";
@@ -66,26 +67,39 @@ export async function removeLeftovers(
   state: "open" | "kept",
 ): Promise<Removal> {
   let removed = 0;
-  const problems = new Set<string>();
+  const problems: string[] = [];
   for (const name of existsSync(noteDirectory) ? readdirSync(noteDirectory) : []) {
     const file = join(noteDirectory, name);
     const isDead = hasEnded(name);
+    let failure: string | undefined;
     for (const note of isDead ? remainingStores(file) : []) {
       if (note.state !== state) continue;
       try {
         // Every other store would take as long.
         if ((await settleWithin(removeStore(subject, note), cleanupTimeoutMs)) === timedOut)
-          return { removed, problems: [...problems, "cleanup() timed out"] };
+          return {
+            removed,
+            problems: [...problems, withAdvice("cleanup() timed out", file, state)],
+          };
         append(file, { ...note, state: "removed" });
         removed++;
       } catch (error) {
-        problems.add(`cleanup() failed: ${errorLine(error)}`);
+        failure ??= `cleanup() failed: ${errorLine(error)}`;
       }
     }
+    if (failure !== undefined) problems.push(withAdvice(failure, file, state));
     if ((isDead || name === ownFile) && remainingStores(file).length === 0)
       rmSync(file, { force: true });
   }
-  return { removed, problems: [...problems] };
+  return { removed, problems };
+}
+
+/** A note stays until `cleanup` succeeds, and for a store that is half gone it may never. */
+function withAdvice(problem: string, file: string, state: Note["state"]): string {
+  const names = remainingStores(file)
+    .filter((note) => note.state === state)
+    .map((note) => storeName(note));
+  return `${problem}; if this persists, remove ${names.join(", ")} yourself and delete ${file}`;
 }
 
 async function removeStore(subject: Subject, { directory, seed }: Note): Promise<void> {
