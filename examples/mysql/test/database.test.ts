@@ -70,6 +70,35 @@ describe.skipIf(onMysql.server === undefined)("on a real MySQL", () => {
     expect(await names(reader)).toEqual(["a"]);
   });
 
+  test("the server's default engine and row limit do not apply", async () => {
+    const set = (engine: string, limit: string) =>
+      database.sql(
+        `SET default_storage_engine = ${engine}; SET GLOBAL sql_select_limit = ${limit}`,
+      );
+    onTestFinished(async () => void (await set("DEFAULT", "DEFAULT")));
+    await database.sql(`USE shop; SET default_storage_engine = MyISAM; ${plugin.schemaSql}`);
+    const engines = "SELECT DISTINCT engine AS name FROM information_schema.tables";
+    expect(await database.sql(`${engines} WHERE table_schema = 'shop'`)).toEqual([
+      { name: "InnoDB" },
+    ]);
+    await set("DEFAULT", "1");
+    const store = await open(plugin, database.address);
+    for (const name of ["a", "b"]) await put(store, name);
+    expect(await names(await open(plugin, database.address))).toEqual(["a", "b"]);
+  });
+
+  test("bytes that a client quotes in its message are left out", async () => {
+    const store = await open(plugin, database.address);
+    const hex = Buffer.from("a secret that is part of a manifest").toString("hex");
+    intercept(async (sql, send) => {
+      if (sql.startsWith("INSERT")) throw new Error(`refused - parameters:[0x${hex}]`);
+      return send();
+    });
+    const shown = inspect(await put(store, "a").catch((error: unknown) => error), { depth: 9 });
+    expect(shown).toContain("refused");
+    expect(shown).not.toContain(hex);
+  });
+
   test("newer tables are refused, and stay as they are", async () => {
     await database.sql(`USE shop; ${plugin.schemaSql} UPDATE engenho_sql_format SET version = 2`);
     await expect(open(plugin, database.address)).rejects.toMatchObject({ code: "unsupported" });

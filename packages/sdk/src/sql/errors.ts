@@ -28,14 +28,23 @@ export class SqlError extends BackendError {
     );
     const meaning = (listed?.[0] ?? "other") as Meaning;
     // An AggregateError, from a name with several addresses, has no message.
-    const problem = String(message || code || error).replace(/\.$/, "");
+    const problem = withoutBytes(String(message || code || error)).replace(/\.$/, "");
     // Clients attach the statement's values to their errors, and those may be Secrets.
-    const cause = Object.assign(new Error(problem), { code, errno, stack });
+    const cause = Object.assign(new Error(problem), {
+      code,
+      errno,
+      stack: withoutBytes(stack ?? problem),
+    });
     const [errorCode, advice] = translations[meaning];
     super(errorCode, `${problem}: ${advice}`, { cause, outcome: "none" });
     this.meaning = meaning;
     this.problem = problem;
   }
+}
+
+/** Some clients quote a statement's values in their messages, with bytes in hexadecimal. */
+function withoutBytes(text: string): string {
+  return text.replaceAll(/[\da-f]{32,}/gi, "***");
 }
 
 export function means(error: unknown, meaning: Meaning): error is SqlError {

@@ -12,6 +12,9 @@ export const columns = {
     "pos, commit_id, previous_pos, previous_commit_id, start_byte, written_ms, ref, envelope",
 } as const;
 
+/** MySQL's default engine may lack transactions. To other servers, this is a comment. */
+const engine = "/*! ENGINE = InnoDB */";
+
 /** Each can run again. The version comes last, because MySQL commits every table by itself. */
 export function schemaStatements({ bytesType }: SqlSystem): readonly string[] {
   return [
@@ -23,7 +26,7 @@ export function schemaStatements({ bytesType }: SqlSystem): readonly string[] {
   logged_bytes BIGINT NOT NULL,
   trimmed_ms BIGINT NOT NULL,
   PRIMARY KEY (store_id)
-)`,
+) ${engine}`,
     `CREATE TABLE IF NOT EXISTS engenho_sql_entries (
   store_id VARCHAR(64) NOT NULL,
   id VARCHAR(64) NOT NULL,
@@ -32,7 +35,7 @@ export function schemaStatements({ bytesType }: SqlSystem): readonly string[] {
   envelope_bytes BIGINT NOT NULL,
   envelope ${bytesType} NOT NULL,
   PRIMARY KEY (store_id, id)
-)`,
+) ${engine}`,
     `CREATE TABLE IF NOT EXISTS engenho_sql_log (
   store_id VARCHAR(64) NOT NULL,
   pos BIGINT NOT NULL,
@@ -44,8 +47,11 @@ export function schemaStatements({ bytesType }: SqlSystem): readonly string[] {
   ref TEXT NOT NULL,
   envelope ${bytesType},
   PRIMARY KEY (store_id, pos)
-)`,
-    "CREATE TABLE IF NOT EXISTS engenho_sql_format (version BIGINT NOT NULL, PRIMARY KEY (version))",
+) ${engine}`,
+    `CREATE TABLE IF NOT EXISTS engenho_sql_format (
+  version BIGINT NOT NULL,
+  PRIMARY KEY (version)
+) ${engine}`,
     `INSERT INTO engenho_sql_format (version)
   SELECT ${schemaVersion} FROM (SELECT COUNT(*) AS n FROM engenho_sql_format) AS versions WHERE n = 0`,
   ];

@@ -25,14 +25,14 @@ export const plugin: SqlPlugin = createSqlPlugin({
     });
     db.on("error", () => {}); // the next statement fails too
     return {
-      query: async (sql, values) => (await db.query(sql, values))[0],
+      query: async (sql, values) => (await db.query(sql, values))[0], // of [rows, fields]
       close: () => db.end(),
     };
   },
   session: [
     "SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED",
     `SET SESSION wait_timeout = 10, innodb_lock_wait_timeout = 11, autocommit = 1,
-       sql_mode = 'STRICT_ALL_TABLES', default_storage_engine = InnoDB`,
+       sql_mode = 'STRICT_ALL_TABLES', sql_select_limit = 4294967295`,
   ],
   isPrimary: "CONCAT(@@global.read_only) IN ('0', 'OFF')",
   bytesType: "LONGBLOB",
