@@ -5,22 +5,38 @@ import { listenError } from "@engenho/sdk/internal";
 import type { FacePlan } from "../cluster-file/read-cluster-file.ts";
 import { at } from "../files/read-input.ts";
 
+interface Port {
+  readonly place: string;
+  readonly port: number;
+  readonly host: string;
+}
+
 /**
  * Binds the ports of all faces together, and releases them again. Holding them while the stores
  * open would make a script that waits for a port take the server for ready.
  */
-export async function checkPorts([plan, ...others]: readonly FacePlan[]): Promise<void> {
-  if (plan === undefined) return;
-  const settings = plan.listener ?? plan.etcd;
-  if (settings === undefined) return checkPorts(others);
-  const port = Number(settings.value.port);
-  const host = settings.value.host ?? "127.0.0.1";
+export function checkPorts(plans: readonly FacePlan[]): Promise<void> {
+  return bindAll(plans.flatMap(portsOf));
+}
+
+function portsOf({ listener, etcd }: FacePlan): readonly Port[] {
+  const settings = listener ?? etcd;
+  if (settings === undefined) return [];
+  const { place, value } = settings;
+  return [value.port, etcd?.value["metrics-port"]]
+    .filter((port) => port !== undefined)
+    .map((port) => ({ place, port: Number(port), host: value.host ?? "127.0.0.1" }));
+}
+
+async function bindAll([first, ...others]: readonly Port[]): Promise<void> {
+  if (first === undefined) return;
+  const { place, port, host } = first;
   const server = createServer((socket) => socket.destroy());
   const listening = new Promise<void>((resolve, reject) => {
     server.on("error", (error) => reject(listenError(error, port, host)));
     server.listen(port, host, resolve);
   });
-  await at(settings.place, () => listening);
+  await at(place, () => listening);
   await using _ = server;
-  await checkPorts(others);
+  await bindAll(others);
 }

@@ -143,14 +143,14 @@ test.each([false, true])(
   },
 );
 
-test("a busy port is found before anything moves", async () => {
+test.each(["port", "metrics-port"])("a busy %s is found before anything moves", async (key) => {
   const site = await siteWith(split);
   await using busy = createServer();
   await once(busy.listen(0, "127.0.0.1"), "listening");
   const { port } = busy.address() as AddressInfo;
   const faces = [
     { name: "shop", protocol: "kubernetes", port: 0, store: withConfig },
-    { name: "second", protocol: "kubernetes", port, store: "memory:" },
+    { name: "second", protocol: "etcd", port: 0, [key]: port, store: "memory:" },
   ];
   writeFileSync(site.file, JSON.stringify({ faces }));
   expect(await site.refusal()).toContain(`port ${port} is already in use`);
