@@ -71,3 +71,21 @@ test("a write and the removal of its directory never overlap", async () => {
   await both;
   expect(steps).toEqual(["remove Pod/shop", "write"]);
 });
+
+test("a directory goes if its last write ends during the removal of another", async () => {
+  const removed: string[] = [];
+  const removal = Promise.withResolvers<boolean>();
+  const pruner = new DirectoryPruner((directory) => {
+    removed.push(directory);
+    return removal.promise;
+  });
+  pruner.suspect("Pod/busy");
+  pruner.suspect("Pod/idle");
+  const write = pruner.using(["Pod/busy/a"], async () => {});
+  const first = pruner.prune();
+  await write;
+  const second = pruner.prune();
+  removal.resolve(true);
+  await Promise.all([first, second]);
+  expect(removed.slice(-2)).toEqual(["Pod/busy", "Pod"]);
+});

@@ -13,6 +13,7 @@ export class DirectoryPruner {
   readonly #writes = new Set<readonly string[]>();
   readonly #candidates = new Set<string>();
   #removal: Promise<boolean> | undefined;
+  #isDue = false;
 
   /** @param remove Resolves to whether the directory was removed, and never rejects. */
   constructor(remove: (directory: string) => Promise<boolean>) {
@@ -38,7 +39,15 @@ export class DirectoryPruner {
 
   /** A directory that is in use is left for a later call. Only one call works at a time. */
   async prune(): Promise<void> {
-    if (this.#removal !== undefined) return;
+    this.#isDue = true;
+    // A call that came meanwhile may have freed a directory that this one has skipped.
+    while (this.#isDue && this.#removal === undefined) {
+      this.#isDue = false;
+      await this.#removeUnused();
+    }
+  }
+
+  async #removeUnused(): Promise<void> {
     for (const directory of this.#candidates) {
       if ([...this.#writes].some((paths) => hasPathIn(directory, paths))) continue;
       this.#candidates.delete(directory);
