@@ -1,7 +1,9 @@
 /** TLS, passwords and sockets. Each address must lead to the same result as it does in psql. */
 
 import { execFile, execFileSync } from "node:child_process";
+import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { type AddressInfo, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
@@ -9,6 +11,24 @@ import { BackendError } from "@engenho/sdk";
 import type { Postgres } from "@engenho/testbed";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { open, server, start } from "./support.ts";
+
+// A real server does this only when it runs out of processes, or crashes.
+test.each([
+  ["an error", "Ecould not fork new process for connection\n\0"],
+  ["half a handshake", "S"],
+])("%s after the request for TLS does not lead to plain text", async (_, answer) => {
+  let connections = 0;
+  await using failing = createServer((socket) => {
+    connections++;
+    socket.on("error", () => {}).once("data", () => socket.end(answer));
+  });
+  await once(failing.listen(0, "127.0.0.1"), "listening");
+  const { port } = failing.address() as AddressInfo;
+  await expect(open(`postgres://postgres@127.0.0.1:${port}/postgres`)).rejects.toMatchObject({
+    code: "unavailable",
+  });
+  expect(connections).toBe(1);
+});
 
 describe.skipIf(server === undefined)("as in psql", () => {
   let database: Postgres;

@@ -71,6 +71,11 @@ export class Dialer {
       signal.throwIfAborted();
       const { client, checkBinding } = createClient(host, usesTls, this.#settings);
       const socket = client.connection.stream as Socket;
+      // A server that cannot start a process answers the request for TLS with an error.
+      let hasAnswered = false;
+      socket.once("data", (first: Buffer) => {
+        hasAnswered = !usesTls || ["S", "N"].includes(first.toString());
+      });
       let isEncrypted = false;
       client.connection.once("sslconnect", () =>
         client.connection.stream.once("secureConnect", () => (isEncrypted = true)),
@@ -91,7 +96,7 @@ export class Dialer {
         if (BackendError.is(error)) throw error;
         const isLost = error === timeout || (error as NodeJS.ErrnoException).code === "ECONNRESET";
         // A passing failure must not leave a lasting connection in plain text.
-        if (!socket.bytesRead || isLost || (isEncrypted && !isRefusedByRule(error))) break;
+        if (!hasAnswered || isLost || (isEncrypted && !isRefusedByRule(error))) break;
       } finally {
         clearTimeout(timer);
         signal.removeEventListener("abort", abort);
