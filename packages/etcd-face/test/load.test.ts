@@ -2,8 +2,10 @@
 
 import { once } from "node:events";
 import { constants } from "node:http2";
+import { systemClock } from "@engenho/sdk";
+import { TimeSlices } from "@engenho/sdk/internal";
 import { ManualClock } from "@engenho/testbed";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { putMethod, rangeMethod } from "../src/protocol/messages.ts";
 import { framed } from "./client.ts";
 import { advanceUntil, connectTo, interceptedStore, memory, metricAt, serve } from "./support.ts";
@@ -45,6 +47,27 @@ test("lists, writes and watches beyond the memory for them all succeed", async (
     expect({ count, more }).toEqual({ count: 12, more: true });
   });
   await Promise.all([...watching, ...listing, ...keys.map((key) => client.put(key, large))]);
+});
+
+test("concurrent lists take turns with timers, such as that of the heartbeat", async () => {
+  const { client } = await serve(await memory());
+  for (const key of keys) await client.put(key, large);
+  onTestFinished(() => void vi.restoreAllMocks());
+  // As on a host so slow that each step uses up its time.
+  vi.spyOn(TimeSlices.of(systemClock), "isOver", "get").mockReturnValue(true);
+  const encode = rangeMethod.response.encode.bind(rangeMethod.response);
+  let bytesInTurn = 0;
+  let mostBytes = 0;
+  vi.spyOn(rangeMethod.response, "encode").mockImplementation((...parameters) => {
+    const encoded = encode(...parameters);
+    bytesInTurn += encoded.length;
+    mostBytes = Math.max(mostBytes, bytesInTurn);
+    setImmediate(() => (bytesInTurn -= encoded.length));
+    return encoded;
+  });
+  await Promise.all(Array.from({ length: 8 }, () => client.call(rangeMethod, everything)));
+  expect(mostBytes).toBeGreaterThan(0);
+  expect(mostBytes).toBeLessThan(3 * megabyte);
 });
 
 test("clients that stop reading delay no write, and are cancelled once others wait", async () => {

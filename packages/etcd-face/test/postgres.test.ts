@@ -99,8 +99,11 @@ describe.skipIf(server === undefined)("on PostgreSQL", { timeout: 300_000 }, () 
     expect([await active.readiness(), await active.metric("engenho_etcd_face_writable")]).toEqual([
       503, 0,
     ]);
-    await database.sql("ALTER ROLE one RESET ALL; ALTER ROLE two LOGIN");
-    for (const face of [active, standby]) await expect.poll(face.readiness, patiently).toBe(200);
+    // A standby that recovered first could take over.
+    await database.sql("ALTER ROLE one RESET ALL");
+    await expect.poll(active.readiness, patiently).toBe(200);
+    await database.sql("ALTER ROLE two LOGIN");
+    await expect.poll(standby.readiness, patiently).toBe(200);
   });
 
   test("the first list after a failover has none of the lost writes", async () => {
