@@ -108,7 +108,13 @@ test("a face that cannot start is named, and the others are closed again", async
   const port = await start(["serve", "memory:", "--port", "0"]).shows(/:(\d+),/);
   const file = await fileWith("cluster.yaml", plain + face("./two", "two").replace("0", port));
   expect((await engenho("serve", file)).stderr).toContain(`cluster.yaml:8: port ${port}`);
-  expect((await engenho("doctor", file)).status).toBe(0);
+
+  // Ports are checked before any store opens. A lock is found only after the first has.
+  const locked = await temporaryDirectory();
+  await start(["serve", locked, "--port", "0"]).shows(/is at/);
+  const second = await fileWith("cluster.yaml", plain + face(locked, "two"));
+  expect((await engenho("serve", second)).stderr).toContain("cluster.yaml:9: ");
+  expect((await engenho("doctor", join(dirname(second), "data"))).status).toBe(0);
 });
 
 test.each([

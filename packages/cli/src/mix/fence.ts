@@ -1,5 +1,6 @@
 /** Keeps an open store from answering by records that another process has changed. */
 
+import { setMaxListeners } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
 import { BackendError, type Diagnostics, type StoreBackend, wrapBackend } from "@engenho/sdk";
 import { mixRecordKind, SharedCall } from "@engenho/sdk/internal";
@@ -40,6 +41,7 @@ export class Fence {
     },
     () => true,
   );
+  #reopening = new AbortController();
   #standing: Standing;
   /** The records on which the standing is based. */
   #seen: Seen;
@@ -57,6 +59,12 @@ export class Fence {
 
   get isClosed(): boolean {
     return this.#closed.signal.aborted;
+  }
+
+  /** Aborted when the records next allow reads, before any of those is sent. */
+  get reopened(): AbortSignal {
+    setMaxListeners(0, this.#reopening.signal);
+    return this.#reopening.signal;
   }
 
   covers(part: Part): boolean {
@@ -148,6 +156,10 @@ export class Fence {
 
   #setStanding(standing: Standing): void {
     this.#standing = standing;
+    if (standing.state === "open" || standing.state === "unrecorded") {
+      this.#reopening.abort();
+      this.#reopening = new AbortController();
+    }
     if (standing.state !== "ended") return;
     this.#closed.abort();
     // The owner's own call of `close` reports any error.

@@ -53,8 +53,14 @@ export class FencedPart {
       snapshot: (options) => this.#read(() => inner.snapshot(options), options),
       kinds: kinds && ((options) => this.#read(() => kinds(options), options)),
       watch: async (kind, namespace, format, options) => {
-        if (!fence.admits(part, false)) await withoutEffect(fence.admit(part, false), options);
         const watch = await inner.watch(kind, namespace, format, options);
+        try {
+          // Opening has brought the cache up to date, so only now does it show a change.
+          await this.#read(async () => {}, options);
+        } catch (error) {
+          await watch.close();
+          throw error;
+        }
         return fence.covers(part) ? this.#fencedWatch(watch, options?.signal) : watch;
       },
       close: async () => {
@@ -147,9 +153,12 @@ export class FencedPart {
     };
     const next = async (): Promise<IteratorResult<WatchEvent>> => {
       const step = await events.next();
-      while (step.done !== true && !(await this.#mayReport(step.value))) {
+      while (step.done !== true) {
+        // A face expects its watch to have every event that a read has seen, so none may lag.
+        const { reopened } = this.#fence;
+        if (await this.#mayReport(step.value, reopened)) break;
         if (isClosed || signal?.aborted === true || this.#fence.isClosed) return end;
-        await sleep(retryMs);
+        await sleep(retryMs, undefined, { signal: reopened }).catch(() => {});
       }
       return step;
     };
@@ -163,13 +172,14 @@ export class FencedPart {
     };
   }
 
-  async #mayReport({ type }: WatchEvent): Promise<boolean> {
+  async #mayReport({ type }: WatchEvent, reopened: AbortSignal): Promise<boolean> {
     const part = this.#part;
     try {
       // A bookmark after a reset also says that the resources which were not replayed are gone.
       const showsAbsence = type === "deleted" || type === "bookmark";
       if (showsAbsence && part.slot.matchesCache === undefined) await part.read();
-      if (!this.#fence.admits(part, false)) await this.#fence.admit(part, false);
+      if (!this.#fence.admits(part, false))
+        await unlessAborted(this.#fence.admit(part, false), reopened);
       return true;
     } catch {
       // Calls and the diagnostics report the reason.

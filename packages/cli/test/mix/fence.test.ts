@@ -169,12 +169,22 @@ test("a server answers nothing while a restore is unfinished, and then goes on",
   await (await runUntil(restore, ({ kind }) => kind === "ConfigMap")).kill();
   expect(await run(["snapshot", face.url, `${first}.saved`])).toEqual(failed("has not finished"));
   await expect(put(store, login, 3)).rejects.toMatchObject({ outcome: "none", retryable: true });
-  await expect.poll(statuses).toEqual([false, false]);
+  expect(await statuses()).toEqual([false, false]);
   expect(await run(restore)).toMatchObject(succeeded);
-  await expect.poll(statuses).toEqual([true, true]);
+  expect(await statuses()).toEqual([true, true]);
   expect(await (await fetch(`${face.url}/api/v1/secrets`)).json()).toMatchObject({
     items: [{ value: 2 }],
   });
+});
+
+test("a watch whose own start finds a restore is refused, and does not hang", async () => {
+  const { first, snapshot } = await mixWith(after);
+  await using idle = await open(first);
+  await idle.snapshot();
+  const restore = ["restore", first, snapshot({ [login]: 2 }), "--replace"];
+  await (await runUntil(restore, ({ kind }) => kind === "Secret")).kill();
+  await expect(idle.watch("Secret", undefined, "json")).rejects.toThrow("has not finished");
+  expect(idle.subscriberCount()).toBe(0);
 });
 
 test("a replaced restore that writes late leaves the mix refused", async () => {
