@@ -32,6 +32,8 @@ interface Fetched {
   readonly commits: readonly StoredRecord[];
   /** Why the commit after them could not be read. */
   readonly damage?: BackendError | undefined;
+  /** The list before they were read. */
+  readonly listing?: Listing;
 }
 
 const nothing: Fetched = { commits: [] };
@@ -168,7 +170,8 @@ export class Replica {
   }
 
   async #follow(created: StoredRecord | undefined): Promise<void> {
-    let fetched = created?.position === this.state.position + 1 ? { commits: [created] } : nothing;
+    let fetched: Fetched =
+      created?.position === this.state.position + 1 ? { commits: [created] } : nothing;
     let target: number | undefined;
     let unreadable: string | undefined;
     for (let restarts = 0; restarts < maxRestarts;) {
@@ -189,10 +192,11 @@ export class Replica {
       }
       if (!checkpoint && this.#apply(fetched.commits) && fetched.damage !== undefined) {
         const strays = await straysAfter(this.#requests, listing, this.state.position);
-        const key = commitKey(this.state.position + 1);
-        // A writer may have filled the gap since it was read. Only a second failure is damage.
-        if (strays === undefined && key === unreadable) throw fetched.damage;
-        [this.strays, target, unreadable] = [strays ?? [], undefined, key];
+        // A writer may have filled a gap after it was read. Then the commit is read again.
+        const next = this.state.position + 1;
+        const isNew = listing.reaches(next) && fetched.listing?.reaches(next) === false;
+        if (strays === undefined && !isNew) throw fetched.damage;
+        [this.strays, target] = [strays ?? [], undefined];
         restarts++;
       }
       target ??= listing.endWithout(this.strays);
@@ -209,7 +213,7 @@ export class Replica {
         this.#isFresh = false;
         return;
       }
-      fetched = await this.#fetch(target);
+      fetched = { ...(await this.#fetch(target)), listing };
     }
     throw new BackendError("unavailable", "the log is cleaned up faster than it can be read");
   }
