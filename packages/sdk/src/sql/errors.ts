@@ -44,7 +44,7 @@ export class SqlError extends BackendError {
 
 /** Some clients quote a statement's values in their messages, with bytes in hexadecimal. */
 function withoutBytes(text: string): string {
-  return text.replaceAll(/[\da-f]{32,}/gi, "***");
+  return text.replaceAll(/[\da-f]+/gi, (digits) => (digits.length < 32 ? digits : "***"));
 }
 
 export function means(error: unknown, meaning: Meaning): error is SqlError {
