@@ -77,7 +77,8 @@ test("a reconnect that times out states the limit, and shows the calls even if i
   expect(result).toMatchObject({ notJudged: true });
   expect(result?.message).toContain("the handle did not reconnect within 6 s");
   expect(traceLines(result as RequirementReport).join("\n")).toContain("disconnect()");
-  expect(limits).toEqual([6_000]);
+  // The attempt has an excuse, so it is repeated once.
+  expect(limits).toEqual([6_000, 6_000]);
 });
 
 test("corruption scenarios hold in a store with a default namespace", async () => {

@@ -21,6 +21,7 @@ test("metrics count requests by verb and resource, and unknown paths add no labe
     "engenho_store_resources 1",
     "engenho_store_damaged_entries 0",
     "engenho_store_problems 0",
+    "engenho_store_rollbacks_total 0",
   ]);
 });
 
