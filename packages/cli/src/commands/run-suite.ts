@@ -18,6 +18,7 @@ export const runSuite: Command = {
   help: "run the conformance suite on your backend or mix",
   // The usual ones. The suite's own --help lists all.
   options: {
+    smoke: { type: "boolean", help: "run only the basic requirements" },
     quick: { type: "boolean", help: "run only small scenarios" },
     full: { type: "boolean", help: "run more random cases and kill tests" },
     thorough: { type: "boolean", help: "run varied and larger scenarios" },

@@ -33,6 +33,7 @@ export interface Arguments {
   readonly concurrency: number | undefined;
   readonly maxHandles: number | undefined;
   readonly seed: number | undefined;
+  readonly smoke: boolean | undefined;
   readonly quick: boolean | undefined;
   readonly full: boolean | undefined;
   readonly timeoutMs: number | undefined;
@@ -57,6 +58,7 @@ such as ./data or redis://localhost. An address is tested in scratch stores, whi
 afterwards. The store at the address itself is not touched.
 
 Everyday options:
+  --smoke               only the basic requirements, as --quick runs them: for each save
   --quick               every requirement, but few and small scenarios; other sizes override it
   --filter TEXT         only requirements with TEXT in their id or title; /…/ is a regular expression
   --failed              only requirements that failed when they last ran, with the same seed
@@ -126,6 +128,7 @@ const options = {
   exec: { type: "string" },
   address: { type: "string" },
   seed: { type: "string" },
+  smoke: { type: "boolean" },
   quick: { type: "boolean" },
   "no-quick": { type: "boolean" },
   full: { type: "boolean" },
@@ -194,6 +197,7 @@ export function parseArguments(args: readonly string[]): Arguments {
     concurrency: countOf("--concurrency", values.concurrency, 1),
     maxHandles: countOf("--max-handles", values["max-handles"], leastMaxHandles),
     seed: values.seed === undefined ? undefined : integer("--seed", values.seed),
+    smoke: values.smoke,
     quick: values["no-quick"] ? false : values.quick,
     full: values["no-full"] ? false : values.full,
     timeoutMs: values.timeout === undefined ? undefined : milliseconds("--timeout", values.timeout),

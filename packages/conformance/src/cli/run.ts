@@ -105,6 +105,8 @@ function workersFor(
   // One short requirement finishes before a worker has started.
   const selected = selectRequirements(requirements, options);
   if (selected.length === 1 && selected[0]?.isBroad !== true) return 1;
+  // Starting workers would take longer than a smoke run.
+  if (options.smoke === true) return workers ?? 1;
   // Importing a subject module may start a server, so modules get workers only on request.
   const hasModule = targets.some(({ label }) => label.module !== undefined);
   return workers ?? (hasModule ? 1 : workerCount("auto"));

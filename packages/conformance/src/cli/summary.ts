@@ -3,7 +3,7 @@
 import { plural } from "../checks/scenarios/plural.ts";
 import { type FailureGroup, groupFailures, noHeadline } from "../report/failure-groups.ts";
 import { replayCommand, wholeCommand } from "../report/replay-command.ts";
-import { describeSize, untestedLines } from "../report/run-size.ts";
+import { describeSize, smallRunName, untestedLines } from "../report/run-size.ts";
 import { traceLines } from "../report/trace-lines.ts";
 import { labelledCounts, stoppedWords, verdictOf } from "../report/wording.ts";
 import { requirements as suite } from "../requirements/index.ts";
@@ -20,7 +20,7 @@ export interface SummaryOptions {
   readonly reportPath: string | undefined;
   /** Whether to list everything that was not tested, instead of summing it up. Default: false. */
   readonly verbose?: boolean;
-  /** The command to suggest after `--quick`. */
+  /** The command to suggest after `--quick` or `--smoke`. */
   readonly wholeRun?: string | undefined;
 }
 
@@ -32,7 +32,7 @@ const fixedColumns = new Set(["passed", "failed", "skipped"]);
 
 export function summaryLines(report: Report, options: SummaryOptions): string[] {
   const { paint, reportPath, verbose = false, wholeRun } = options;
-  const isQuick = report.settings?.quick === true;
+  const isSmall = report.settings?.quick === true || report.selection.smoke === true;
   return [
     ...report.subjects.flatMap((subject) => findings(report, subject, paint)),
     "",
@@ -43,8 +43,8 @@ export function summaryLines(report: Report, options: SummaryOptions): string[] 
     ...failedShoulds(report),
     "",
     verdict(report, paint) + (reportPath === undefined ? "" : ` Report: ${reportPath}`),
-    ...(isQuick && wholeRun !== undefined
-      ? [`This was a quick run. For a whole one: ${wholeRun}`]
+    ...(isSmall && wholeRun !== undefined
+      ? [`This was a ${smallRunName(report)}. For a whole one: ${wholeRun}`]
       : []),
   ];
 }

@@ -3,7 +3,7 @@
 import { markup } from "./markup.ts";
 import type { ProfileReport, Report } from "../verdict/report.ts";
 import { isPartialRun, verdictOf } from "./wording.ts";
-import { wasQuick } from "./run-size.ts";
+import { smallRunName } from "./run-size.ts";
 
 /** What a badge says, and its colour for shields.io. */
 interface Badge {
@@ -53,8 +53,9 @@ export function renderBadgeEndpoint(report: Report): string {
 /** Only a complete run of the whole suite, and not a quick one, gets a green badge. */
 function badgeOf(report: Report): Badge {
   const { message, color } = resultBadge(report);
-  if (!wasQuick(report)) return { message, color };
-  return { message: `${message} (quick run)`, color: color === "red" ? color : "yellow" };
+  const name = smallRunName(report);
+  if (name === undefined) return { message, color };
+  return { message: `${message} (${name})`, color: color === "red" ? color : "yellow" };
 }
 
 function resultBadge(report: Report): Badge {

@@ -41,9 +41,10 @@ export function replayOptions(
 
 /** The options that put the same checks side by side again. */
 function wholeRunOptions({ selection, settings }: Invocation): string[] {
-  const { profiles, filter, ids, skipped = [] } = selection ?? {};
+  const { profiles, filter, ids, smoke, skipped = [] } = selection ?? {};
   const pattern = ids === undefined ? filter : `/^(${ids.join("|")})$/`;
   return [
+    ...(smoke === true ? ["--smoke"] : []),
     ...(profiles ?? []).map((profile) => `--profile ${profile}`),
     ...(typeof pattern === "string" ? [`--filter ${shellQuote(pattern)}`] : []),
     ...skipped.map((id) => `--skip ${shellQuote(id)}`),

@@ -3,9 +3,11 @@
 import { isQuick, sizeOf } from "../stores/check-settings.ts";
 import type { Report, SubjectReport } from "../verdict/report.ts";
 
-/** Whether the run was in quick mode, by `--quick` or by a small time budget. */
-export function wasQuick({ settings }: Pick<Report, "settings">): boolean {
-  return isQuick(sizeOf({ lives: { seconds: settings?.scenarioSeconds } }));
+/** What to call a run that is smaller than the default. A small time budget makes a quick one. */
+export function smallRunName({ settings, selection }: Report): string | undefined {
+  if (selection.smoke === true) return "smoke run";
+  const size = sizeOf({ lives: { seconds: settings?.scenarioSeconds } });
+  return isQuick(size) ? "quick run" : undefined;
 }
 
 /** For example `default size`, or `full size (because CI=true)`. */

@@ -81,8 +81,9 @@ export function isPartialRun(report: Report): boolean {
 
 /** Describes the selection. Returns undefined if the whole suite was selected. */
 export function selectionWords({ selection }: Report): string | undefined {
-  const { profiles: chosen, filter, ids, skipped } = selection;
+  const { profiles: chosen, filter, ids, skipped, smoke } = selection;
   const words: string[] = [];
+  if (smoke === true) words.push("only the basic requirements (--smoke)");
   if (chosen !== null) words.push(`profile ${chosen.join(", ")}`);
   if (filter !== null) words.push(`filter ${filter}`);
   if (ids !== undefined) words.push(`only ${ids.join(", ")}`);

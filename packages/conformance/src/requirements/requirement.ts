@@ -49,10 +49,11 @@ export interface Requirement {
    */
   readonly isBroad?: true;
   /**
-   * Decides when the check starts. A `sleeping` one mostly waits, so it takes no other's place. A
-   * `basic` one is short and finds a common mistake. Default: `short`, or `stress` with `isBroad`.
+   * Decides when the check starts. A `basic` one is short, finds a common mistake, and is part of a
+   * smoke run. So is a `first` one, which tests what all others rely on. A `sleeping` one mostly
+   * waits, so it takes no other's place. Default: `short`, or `stress` with `isBroad`.
    */
-  readonly cost?: "sleeping" | "basic" | "short" | "slow" | "stress";
+  readonly cost?: "first" | "basic" | "sleeping" | "short" | "slow" | "stress";
   /** The requirements whose bugs would fail this one too, the most basic first. Default: none. */
   readonly reliesOn?: readonly string[];
   /**
@@ -64,4 +65,9 @@ export interface Requirement {
   readonly runsAlone?: true;
   /** Tests the backend. Throws, preferably an AssertionError, if it violates the requirement. */
   readonly check: (context: CheckContext) => Promise<void>;
+}
+
+/** Whether a smoke run includes the requirement. */
+export function isBasic({ cost }: Requirement): boolean {
+  return cost === "first" || cost === "basic";
 }

@@ -10,6 +10,7 @@ import { summarizeProfiles } from "../verdict/summarize-profiles.ts";
 import { missingHooks } from "./prepare/missing-hooks.ts";
 import type { PreparedSubject } from "./prepare/prepare-subject.ts";
 import { type LoopOptions, RunLoop } from "./run-loop.ts";
+import { stagesOf } from "./schedule.ts";
 
 /** A progress event of a run. */
 export type RunEvent =
@@ -138,16 +139,18 @@ async function runAll(
   const { bail, observe } = run;
   const signal = bail === undefined ? run.signal : AbortSignal.any([run.signal, bail.signal]);
   const loop = new RunLoop(prepared, chosen, { ...run, signal });
-  loop.start(chosen);
-  const ended = await Promise.all(
-    chosen.map(async (requirement) => {
+  const ended: { requirement: Requirement; calls: number }[] = [];
+  for (const stage of stagesOf(chosen, bail !== undefined)) {
+    loop.start(stage);
+    const results = stage.map(async (requirement) => {
       const outcome = await loop.outcome(requirement);
       if (outcome.report.notRun !== true)
         observe({ type: "requirement-end", subject: prepared.subject.name, outcome });
       if (failsRun(outcome.report)) bail?.abort();
       return { requirement, calls: outcome.report.callCount ?? 0 };
-    }),
-  );
+    });
+    ended.push(...(await Promise.all(results)));
+  }
   // The shortest failure of each cause is the cheapest to repeat, and the one that reports show.
   for (const { requirement } of ended.toSorted((a, b) => a.calls - b.calls))
     if (run.repeatsFailures) await loop.confirm(requirement, run.signal);

@@ -137,14 +137,15 @@ export function knownBugsOf(
 function describeSelection(
   suite: readonly Requirement[],
   selected: readonly Requirement[],
-  { profiles, filter, ids }: Selection,
+  { profiles, filter, ids, smoke }: Selection,
 ): Report["selection"] {
-  const skipped = selectRequirements(suite, { profiles, filter, ids })
+  const skipped = selectRequirements(suite, { profiles, filter, ids, smoke })
     .filter((requirement) => !selected.includes(requirement))
     .map(({ id }) => id);
   return {
     profiles: profiles ?? null,
     filter: filter ?? null,
+    ...(smoke === true && { smoke }),
     ...(ids !== undefined && { ids }),
     ...(skipped.length > 0 && { skipped }),
   };

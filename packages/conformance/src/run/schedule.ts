@@ -1,6 +1,6 @@
 /** Decides in which order requirements run, so that a run ends or fails early. */
 
-import type { Requirement } from "../requirements/requirement.ts";
+import { isBasic, type Requirement } from "../requirements/requirement.ts";
 import type { CheckSettings } from "../stores/check-settings.ts";
 import type { Check } from "../stores/context.ts";
 
@@ -16,7 +16,7 @@ export interface Task {
   readonly isConfirmation?: boolean;
 }
 
-const costs = ["sleeping", "basic", "short", "slow", "stress"] as const;
+const costs = ["first", "basic", "sleeping", "short", "slow", "stress"] as const;
 
 /** One task for each part of the check, if it has parts. */
 export function split(task: Task, { lives }: CheckSettings): Task[] {
@@ -30,6 +30,20 @@ export function split(task: Task, { lives }: CheckSettings): Task[] {
 export function schedule(tasks: readonly Task[]): Task[] {
   // Alternate between requirements, so that one failure can cancel the rest of its parts.
   return tasks.toSorted((a, b) => rankOf(a) - rankOf(b) || (a.part ?? 0) - (b.part ?? 0));
+}
+
+/**
+ * Divides requirements into stages, each of which ends before the next starts. A run that stops at
+ * its first failure has more of them, so that this is the most basic failure and not the fastest.
+ */
+export function stagesOf(requirements: readonly Requirement[], bails: boolean): Requirement[][] {
+  const stages = Object.groupBy(requirements, (each) => {
+    if (each.cost === "first") return "first";
+    if (!bails || !isBasic(each)) return "others";
+    return each.profile === "external" ? "external" : "basic";
+  });
+  const { first = [], basic = [], external = [], others = [] } = stages;
+  return [first, basic, external, others];
 }
 
 function rankOf({ requirement: { cost, isBroad, runsAlone } }: Task): number {

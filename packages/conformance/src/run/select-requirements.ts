@@ -1,10 +1,12 @@
 /** Selects the requirements to run. */
 
-import type { Profile, Requirement } from "../requirements/requirement.ts";
+import { isBasic, type Profile, type Requirement } from "../requirements/requirement.ts";
 import { CannotRunError } from "../subject/cannot-run-error.ts";
 
 /** Which requirements to run. An omitted field selects everything. */
 export interface Selection {
+  /** Only the basic requirements. */
+  readonly smoke?: boolean | undefined;
   /** Only requirements of these profiles. */
   readonly profiles?: readonly Profile[] | undefined;
   /**
@@ -27,6 +29,7 @@ export function selectRequirements(
   const matches = matcher(selection.filter);
   const skips = (selection.skip ?? []).map(matcher);
   return requirements
+    .filter((each) => selection.smoke !== true || isBasic(each))
     .filter(({ profile }) => selection.profiles?.includes(profile) ?? true)
     .filter(({ id }) => selection.ids?.includes(id) ?? true)
     .filter(({ id, title }) => matches(id) || matches(title))

@@ -59,9 +59,11 @@ export interface CheckOptions {
   readonly thoroughSeconds?: number | undefined;
   /**
    * Run in quick mode, but check pages and body sizes as a default run does. It has no effect with
-   * `full` or `thoroughSeconds`. Default: false.
+   * `full` or `thoroughSeconds`. Default: false, or true with `smoke`.
    */
   readonly quick?: boolean | undefined;
+  /** Check only the basic requirements, which takes seconds. Default: false. */
+  readonly smoke?: boolean | undefined;
   /** Replay one scenario. Pass the `life` field of a failed requirement's report. */
   readonly life?: string | undefined;
   /**
@@ -101,7 +103,9 @@ export function isQuick(size: RunSize): boolean {
 export function resolveSettings(options: CheckOptions): CheckSettings {
   const isCi = process.env["CI"] === "true";
   const wantsQuick =
-    options.quick === true && options.full !== true && options.thoroughSeconds === undefined;
+    (options.quick ?? options.smoke) === true &&
+    options.full !== true &&
+    options.thoroughSeconds === undefined;
   const seconds = wantsQuick ? 1 : options.thoroughSeconds;
   const full = options.full ?? (isCi && (seconds ?? Infinity) >= quickModeSeconds);
   return {

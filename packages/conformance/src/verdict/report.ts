@@ -226,6 +226,8 @@ export interface Report {
     readonly profiles: readonly Profile[] | null;
     /** The filter, as it was given. */
     readonly filter: string | null;
+    /** Set by `--smoke`, which selects only the basic requirements. */
+    readonly smoke?: true;
     /** The ids that the run was limited to, as by `--failed`. */
     readonly ids?: readonly string[];
     /** The ids that `--skip` left out. */

@@ -13,6 +13,8 @@ import { prepareSubject } from "../run/prepare/prepare-subject.ts";
 import { RunLoop } from "../run/run-loop.ts";
 import { applicable, staleKnownFailures } from "../run/run-subject.ts";
 import { knownBugsOf, type RunOptions } from "../run/run-suite.ts";
+import { stagesOf } from "../run/schedule.ts";
+import { selectRequirements } from "../run/select-requirements.ts";
 import { type CheckOptions, resolveSettings } from "../stores/check-settings.ts";
 import { trackHandles } from "../stores/leaks/handle-tracker.ts";
 import { captureStrayErrors } from "../stores/leaks/stray-errors.ts";
@@ -41,9 +43,10 @@ export function conformance(subject: Subject, options: ConformanceOptions = {}):
   refuseFakeTimers();
   const settings = resolveSettings(options);
   const requirements = options.requirements ?? suite;
-  describe(subject.name, async () => {
+  const { smoke = false } = options;
+  describe(smoke ? `${subject.name} (smoke run)` : subject.name, async () => {
     const prepared = await prepareSubject(subject, settings);
-    const applying = applicable(requirements, prepared);
+    const applying = applicable(selectRequirements(requirements, { smoke }), prepared);
     const known = knownBugsOf(subject, options);
     // A known failure may name a requirement that this call leaves out.
     const whole = [...requirements, ...suite];
@@ -73,7 +76,7 @@ export function conformance(subject: Subject, options: ConformanceOptions = {}):
       describe(profile, () => {
         // The runner has its own progress-based timeout, so turn vitest's off.
         const limits = { concurrent: true, timeout: 0 };
-        for (const requirement of members) {
+        for (const requirement of stagesOf(members, true).flat()) {
           const name = `${requirement.id} ${requirement.level} ${requirement.title}`;
           test(name, limits, async ({ skip, task }) => {
             refuseFakeTimers();

@@ -25,6 +25,7 @@ export function packageJson(name: string, start: Start, kit: KitSource): object 
       check: "tsc",
       conformance: "conformance ./conformance.ts --workers auto",
       prepare: "npm run build",
+      smoke: "conformance ./conformance.ts --smoke --bail",
       test: "vitest run",
     },
     dependencies: start.dependencies,

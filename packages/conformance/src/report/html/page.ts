@@ -2,7 +2,7 @@
 
 import { type Markup, markup } from "../markup.ts";
 import type { Report } from "../../verdict/report.ts";
-import { describeSize, wasQuick } from "../run-size.ts";
+import { describeSize, smallRunName } from "../run-size.ts";
 import { selectionWords, stoppedWords, verdictOf } from "../wording.ts";
 import { inlineAsset } from "./assets.ts";
 import { capabilitiesSection } from "./capabilities.ts";
@@ -69,7 +69,8 @@ function header(report: Report): readonly Markup[] {
     ...(incomplete === undefined ? {} : { incomplete }),
   };
   const outcome = isConformant ? "passed" : isUndecided ? "inconclusive" : "failed";
-  const verdict = markup`<strong class="${outcome}">${words}</strong>${wasQuick(report) ? " (quick run)" : ""}`;
+  const size = smallRunName(report);
+  const verdict = markup`<strong class="${outcome}">${words}</strong>${size === undefined ? "" : ` (${size})`}`;
   const names = subjects.map(({ name }) => markup`<bdi>${name}</bdi>`);
   return [
     markup`<header>`,

@@ -49,6 +49,11 @@ export const collidingReferences: readonly Group[] = [
   ...["x", "\u{1f600}", "%"].map(longAlike),
   // A store may fold case or normalise a name before hashing it.
   [folded("e"), ...["E", "\u00e9", "e\u0301", "e "].map(folded)],
+  [
+    { kind: "Case", namespace: "a", name: "x" },
+    { kind: "CASE", namespace: "a", name: "x" },
+    { kind: "Case", namespace: "A", name: "x" },
+  ],
 ];
 
 /** References that become equal when their fields are truncated at either end. */

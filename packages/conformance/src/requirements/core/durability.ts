@@ -3,6 +3,7 @@
 import { applySamples, assertSamples } from "../../checks/fixtures/apply-manifests.ts";
 import {
   applyAll,
+  applyMany,
   applyOrDelete,
   applyOtherEncodings,
   applySimilarReferences,
@@ -109,6 +110,7 @@ export const durabilityRequirements: readonly Requirement[] = [
     why: "A client that holds a revision across a restart could overwrite a newer change.",
     fix: "Persist the revision counter, or add a new random component to revisions each time the store opens.",
     appliesTo: isDurable,
+    cost: "basic",
     reliesOn: ["CORE-100"],
     check: scenarioNeeding(
       "reopen",
@@ -129,7 +131,7 @@ export const durabilityRequirements: readonly Requirement[] = [
     why: "`a/b` + `c` and `a` + `b/c` produce the same joined key, so one resource overwrites the other.",
     fix: "Escape the separator inside fields, or store the fields in separate columns or directories. Hash keys that exceed a length limit, and store the reference in the value.",
     appliesTo: allOf(isDurable, acceptsAnything("native")),
-    cost: "slow",
+    cost: "basic",
     reliesOn: ["CORE-100"],
     check: scenarioNeeding(
       "reopen",
@@ -155,6 +157,7 @@ export const durabilityRequirements: readonly Requirement[] = [
     why: "Data in the operating system's cache is lost when the power fails, even if it was acknowledged.",
     fix: 'Call fsync on the file and on its directory before resolving, or declare `durability: "process"`.',
     appliesTo: declares("durability", "power-loss"),
+    cost: "basic",
     check: scenarioNeeding("cutPower", ...repeat(6, crashAtAcknowledgements({ writes: 3 }))),
   }),
   coreMust({
@@ -182,5 +185,12 @@ async function stateSurvivesReopen(context: Context): Promise<void> {
   // The system may have its own size limit, which shows only once the backend's cache is gone.
   const samples = await applySamples(context, true);
   await assertSamples(await context.reopen(), samples, " after reopening the store");
-  await scenario(applyOtherEncodings(), reopen())(context);
+  await scenario(
+    applyOtherEncodings(),
+    reopen(),
+    applyMany({ count: 6 }),
+    replaceAll(),
+    deleteMany({ count: 2 }),
+    reopen(),
+  )(context);
 }

@@ -32,6 +32,7 @@ export const layoutRequirements: readonly Requirement[] = [
     fix: "End the store's key prefix with a separator that no name contains, wherever you list or delete by prefix.",
     appliesTo: outlivesHandle,
     handles: 5,
+    cost: "basic",
     reliesOn: ["CORE-100", "CORE-113", "SNAP-014", "CORE-018"],
     check: relatedStoresAreApart,
   }),
@@ -66,6 +67,7 @@ export const layoutRequirements: readonly Requirement[] = [
       "Writing or deleting a resource does not affect resources whose names add an ending such as `.temp`, `.lock` or `-1` to its name.",
     why: "A temporary file, lock or chunk that shares its name with a resource silently replaces it.",
     fix: "Give helper files and keys names that no encoded reference can have, or keep them in a place of their own.",
+    cost: "basic",
     check: scenario(writeNextToHelperNames()),
   }),
 ];

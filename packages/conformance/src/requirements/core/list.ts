@@ -57,6 +57,7 @@ export const listRequirements: readonly Requirement[] = [
     why: "A client discards a change whose position it has already passed.",
     fix: "Persist the counter itself. The highest position among the resources decreases when the newest one is deleted.",
     appliesTo: declares("position", true),
+    cost: "basic",
     check: scenario(verifyPositions()),
   }),
   coreMust({

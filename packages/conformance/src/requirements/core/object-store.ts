@@ -20,7 +20,7 @@ export const objectStoreRequirements: readonly Requirement[] = [
     why: "A store has more than one page of keys only now and then, and a key that is not listed is a lost write.",
     fix: "Add the store's prefix to `after`, and remove it from the keys. Continue past an empty page if the system says that more follow. Split a `remove` into batches that the system accepts.",
     appliesTo: declares("sharing", "shared"),
-    cost: "basic",
+    cost: "first",
     check: objectsBehaveLikeMap,
   }),
 ];

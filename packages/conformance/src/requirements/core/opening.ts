@@ -20,6 +20,7 @@ export const openingRequirements: readonly Requirement[] = [
     why: "A mistyped address must give a clear error, and the program must be able to exit after it.",
     fix: "Look for the store before you create anything. Close the connection if anything throws before `createBackend` has the Driver.",
     appliesTo: hasHook("openExisting"),
+    cost: "basic",
     check: missingStoresStayMissing,
   }),
   coreMust({
@@ -28,6 +29,7 @@ export const openingRequirements: readonly Requirement[] = [
     why: "Otherwise `close` waits for its time limit, and every short command takes ten seconds longer.",
     fix: "Check `signal.aborted` after each `await`. A listener that is added after the abort is never called.",
     appliesTo: declares("externalWrites", true),
+    cost: "basic",
     check: throughRelay(streamsEndOnAbort),
   }),
 ];

@@ -8,7 +8,9 @@ import {
   applyOrDelete,
   applySimilarReferences,
   deletePrefixNames,
+  optional,
   scenario,
+  verifyStored,
 } from "../../checks/scenarios/index.ts";
 import { unique } from "../../checks/scenarios/references.ts";
 import { referenceCalls } from "../../checks/verb-calls.ts";
@@ -26,9 +28,11 @@ export const referenceRequirements: readonly Requirement[] = [
     why: "Names come from users and other systems. If two names collide, one resource is lost.",
     fix: "Encode names reversibly before using them in paths, keys or queries. Encode the escape character too, and hash long names.",
     appliesTo: acceptsAnything("native"),
+    cost: "basic",
     check: scenario(
       applySimilarReferences({ field: "name", count: weirdNames.length }),
       deletePrefixNames(),
+      optional(verifyStored()),
     ),
   }),
   coreMust({

@@ -39,6 +39,7 @@ export const sharingRequirements: readonly Requirement[] = [
     why: "Two writers corrupt a store that was designed for one.",
     fix: "Acquire a lock from the system in `open`, such as a kernel lock or an exclusive transaction. Throw `locked` if it is held. Release it in `close` and when `open` fails.",
     appliesTo: declares("sharing", "exclusive"),
+    cost: "basic",
     check: scenarioNeeding(
       "reopen",
       openHandleDuringWrites(),
@@ -53,6 +54,7 @@ export const sharingRequirements: readonly Requirement[] = [
     why: "Replicas share a store in order to see each other's writes. With stale caches they undo each other's work.",
     fix: 'Read from the system or follow its changes. Otherwise declare `sharing: "exclusive"` or `reads: "read-your-writes"`.',
     appliesTo: declares("sharing", "shared"),
+    cost: "basic",
     check: scenarioNeeding(
       "reopen",
       openHandleDuringWrites(),

@@ -21,6 +21,7 @@ export const compactionRequirements: readonly Requirement[] = [
     why: "Systems trim their history all the time, and the next restart must not depend on what was in it.",
     fix: "Read the position from a counter of its own. The newest resource and the newest record can both be gone.",
     appliesTo: hasHook("compact"),
+    cost: "basic",
     check: scenarioNeeding(
       "reopen",
       applyAll(),

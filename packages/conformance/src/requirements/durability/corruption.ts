@@ -78,6 +78,7 @@ export const corruptionRequirements: readonly Requirement[] = [
       "`get` of a corrupt resource rejects with `corrupt` and includes the reference. It never rejects with `not_found`.",
     why: "On `not_found`, a controller recreates the resource and overwrites data that could have been recovered.",
     fix: "Use `not_found` only for missing entries. Report every other read problem as `corrupt`, with the reference.",
+    cost: "basic",
     reliesOn: ["DUR-017"],
     check: scenarioNeeding("damage", corruptAndRepair({ repair: "apply", probes: [getCorrupt] })),
   }),

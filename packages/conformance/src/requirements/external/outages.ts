@@ -44,6 +44,7 @@ export const outageRequirements: readonly Requirement[] = [
     fix: "In `changes`, compare `from` with the system's current position too, not only with the next record. Check the boundary: one missing record is a gap.",
     appliesTo: allOf(hasHook("compact"), canDisconnect),
     handles: 3,
+    cost: "basic",
     reliesOn: ["DUR-025", "EXT-015"],
     check: throughRelay(
       scenarioNeeding(

@@ -46,6 +46,7 @@ export const rollbackRequirements: readonly Requirement[] = [
     fix: "Give each record of the log a random id. With `withPolling`, return `commitId` and `previousCommitId`. In `changes`, yield a gap with `isOtherHistory` if the record at `from` is not the one that you yielded.",
     appliesTo: canRollBack,
     handles: 4,
+    cost: "basic",
     check: throughRelay((context) => rollbacksAreNoticed(context, { lost: 2, later: 6 })),
   }),
 ];

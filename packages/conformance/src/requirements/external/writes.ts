@@ -51,6 +51,7 @@ export const externalWriteRequirements: readonly Requirement[] = [
       "A conditional write rejects with `conflict` and changes nothing if another client has since replaced (even with the same bytes), removed or created the resource, whether or not the handle has seen that change. A delete of a removed resource may reject with `not_found`. A write with the new revision succeeds.",
     why: "Preconditions exist for competing writers. Checking only the handle's cache lets a stale writer win.",
     fix: "Compare in the system, in the same operation that writes: a transaction condition, a `resourceVersion` or a check-and-set index.",
+    cost: "basic",
     reliesOn: ["CORE-044", "CORE-045", "CORE-082", "CORE-018"],
     check: scenarioNeeding("outside", writeWithStaleRevision()),
     appliesTo: supportsAnyPrecondition,
@@ -86,6 +87,7 @@ export const externalWriteRequirements: readonly Requirement[] = [
       "A restore also replaces what other clients wrote. Their writes during the restore may or may not remain. A watch receives a `reset` and ends up with the state that `list` returns.",
     why: "A restore that keeps other clients' additions produces a state that was never backed up.",
     fix: "Compare the snapshot with the system's current contents, not with what the handle loaded when it opened.",
+    cost: "basic",
     reliesOn: ["EXT-001", "EXT-004"],
     check: scenarioNeeding(
       "outside",
@@ -112,6 +114,7 @@ export const externalWriteRequirements: readonly Requirement[] = [
       "A resource that another client changes or recreates gets a revision that it never had. `get`, `list` and watches all show that revision.",
     why: "If the revision stays or repeats, a client can overwrite a change that it never saw.",
     fix: "Use the system's own version, such as a modify index or resourceVersion. A per-resource counter restarts when the resource is recreated.",
+    cost: "basic",
     reliesOn: ["EXT-001", "EXT-004"],
     check: scenarioNeeding(
       "outside",
@@ -158,6 +161,7 @@ export const externalWriteRequirements: readonly Requirement[] = [
       "While the handle and other clients write different resources, a watch delivers one event per write, and its reader ends up with the state that `list` returns.",
     why: "If an event is lost under load, the reader stays wrong until that resource changes again.",
     fix: "Feed watches from one change stream that includes the handle's own writes. A change emitted by both the write and the stream arrives twice.",
+    cost: "basic",
     check: scenarioNeeding(
       "outside",
       forbidResets(),
@@ -207,6 +211,7 @@ export const externalWriteRequirements: readonly Requirement[] = [
     fix: 'In `changes`, check that the history still reaches back to `from`. If it does not, yield a `{ type: "gap" }` event, so that the SDK reloads.',
     appliesTo: allOf(hasHook("compact"), canDisconnect),
     handles: 3,
+    cost: "basic",
     reliesOn: ["DUR-025", "EXT-014"],
     check: throughRelay(
       scenarioNeeding(

@@ -113,6 +113,7 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
     why: "A restore that only changes memory is undone by the next restart.",
     fix: "Persist restored and removed resources in the same way as `apply` and `delete`.",
     appliesTo: allOf(supportsRestore, isDurable),
+    cost: "basic",
     reliesOn: ["CORE-100"],
     check: scenarioNeeding(
       "reopen",
