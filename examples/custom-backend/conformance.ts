@@ -1,18 +1,17 @@
 /** Describes the SQLite backend to the conformance suite: `conformance ./conformance.ts`. */
 
-import { copyFileSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { defineSubject, type Subject } from "@engenho/conformance";
+import { copyDirectory } from "@engenho/sdk/files";
 import { openSqliteBackend } from "./sqlite-backend.ts";
 
 const subject: Subject = defineSubject({
   name: "sqlite",
   open: ({ directory }) => openSqliteBackend(join(directory, "store.db")),
   reopen: ({ directory }) => openSqliteBackend(join(directory, "store.db")),
-  // node:sqlite is synchronous, so no write is in progress while this copy is made.
   crash: async ({ directory }, survivor) => {
-    copyFileSync(join(directory, "store.db"), join(survivor.directory, "store.db"));
+    copyDirectory(directory, survivor.directory);
     return openSqliteBackend(join(survivor.directory, "store.db"));
   },
   damage: {

@@ -1,18 +1,17 @@
 /** Describes the plain backend to the conformance suite: `conformance ./conformance.ts`. */
 
-import { cpSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { defineSubject, samplesFrom, type Subject } from "@engenho/conformance";
+import { copyDirectory } from "@engenho/sdk/files";
 import { openPlainBackend } from "./plain-backend.ts";
 
 const subject: Subject = defineSubject({
   name: "plain",
   open: ({ directory }) => openPlainBackend(join(directory, "store.db")),
   reopen: ({ directory }) => openPlainBackend(join(directory, "store.db")),
-  // node:sqlite is synchronous, so no write is in progress while this copy is made.
   crash: async ({ directory }, survivor) => {
-    cpSync(directory, survivor.directory, { recursive: true });
+    copyDirectory(directory, survivor.directory);
     return openPlainBackend(join(survivor.directory, "store.db"));
   },
   damage: {

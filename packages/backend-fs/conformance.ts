@@ -14,9 +14,10 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { defineSubject, samplesFrom, type StoreContext, type Subject } from "@engenho/conformance";
 import { decodeEnvelope, type ResourceRef, type StoreBackend } from "@engenho/sdk";
+import { copyDirectory } from "@engenho/sdk/files";
+import { copyTree } from "@engenho/sdk/internal";
 import { layoutToWrite } from "./src/choose-layout.ts";
 import { inProcessRunner } from "./src/commit/job-runners.ts";
-import { copyAtOneInstant, copyTree } from "./src/copy-tree.ts";
 import type { Disk } from "./src/disk.ts";
 import { gatherEvidence } from "./src/evidence/gather-evidence.ts";
 import { type FileOperations, modifiedOf } from "./src/file-operations.ts";
@@ -79,7 +80,7 @@ function fsSubject(name: string, options: Options): Subject {
         .open({ create: false, defaultNamespace: "default" }),
     async crash(context, survivor) {
       // Only this thread writes to a recorded disk, so a plain copy of it is consistent.
-      const copy = disks.has(context.directory) ? copyTree : copyAtOneInstant;
+      const copy = disks.has(context.directory) ? copyTree : copyDirectory;
       if (existsSync(rootOf(context))) copy(rootOf(context), rootOf(survivor));
       copies.add(survivor.directory);
       return await openObserved(survivor, options, directOperations);

@@ -10,8 +10,8 @@ import {
   parameter,
   parseAddress,
 } from "@engenho/sdk";
+import { copyDirectory } from "@engenho/sdk/files";
 import { lateThreadRunner } from "./commit/late-thread-runner.ts";
-import { copyAtOneInstant } from "./copy-tree.ts";
 import { type Disk, disk } from "./disk.ts";
 import { metaFile } from "./internal-directories.ts";
 import { openFsBackend } from "./open-fs-backend.ts";
@@ -79,7 +79,7 @@ export const plugin: BackendPlugin = {
     },
     async copy(from, to) {
       const source = parseDirectory(from, ".").root;
-      if (existsSync(source)) copyAtOneInstant(source, parseDirectory(to, ".").root);
+      if (existsSync(source)) copyDirectory(source, parseDirectory(to, ".").root);
     },
   },
 };

@@ -81,7 +81,7 @@ export const layers: readonly Layer[] = [
   sdkLayer("object-store", [...backend, "sdk/plugin"]),
   sdkLayer("sql", [...backend, "sdk/plugin"]),
   sdkLayer("plugins", [...contract, "sdk/plugin", "sdk/program"]),
-  sdkLayer("internal", [...backend, "sdk/plugin", "sdk/plugins"]),
+  sdkLayer("internal", [...backend, "sdk/files", "sdk/plugin", "sdk/plugins"]),
   sdkLayer("memory", [...backend, "sdk/plugin"]),
   sdkLayer("stub", backend),
   sdkLayer("files", contract),

@@ -4,17 +4,19 @@ import { readdirSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { BackendError, type ResourceRef, type StoreBackend } from "@engenho/sdk";
 import { CannotRunError } from "../subject/cannot-run-error.ts";
+import { isCopyError } from "../subject/copy-error.ts";
 import { errorLine } from "../subject/error-line.ts";
 import { sourceOf } from "../subject/subject-source.ts";
 import type { Damage, OutsideWriter, StoreContext, Subject } from "../subject/subject.ts";
 import type { Instance, Killed, StepListener } from "./check-context.ts";
 import type { Store } from "./context.ts";
+import { withRepeatedCopies } from "./files/repeated-copies.ts";
 import type { StoreHistory } from "./history/call-history.ts";
 import { killProcess } from "./kill/kill-process.ts";
 import { runScript, type Script } from "./kill/script.ts";
 import { currentScope, noteProgress, runOutsideScopes } from "./leaks/requirement-scope.ts";
 import type { Relay } from "./relay/relay.ts";
-import { isSkip, SkipSignal } from "./skip-signal.ts";
+import { ExcusedTimeout, isSkip, SkipSignal } from "./skip-signal.ts";
 import { settleWithin } from "./timing/deadline.ts";
 
 /** The services that an instance needs from the owner of all of a requirement's stores. */
@@ -141,10 +143,17 @@ export class StoreInstance implements Store {
     const end = this.#crashHook(by);
     const opening: Opening = {
       hook: by,
-      open: (image) => end(this.#context, image),
+      open: (image) => withRepeatedCopies(() => end(this.#context, image)),
       original: this.#history,
     };
-    const image = await named(by, this.#owner.openInstance(opening, onStep));
+    const opened = this.#owner.openInstance(opening, onStep).catch((error: unknown) => {
+      if (!isCopyError(error, this.#context.directory)) throw error;
+      throw new ExcusedTimeout(
+        `the store could not be copied: ${errorLine(error)}`,
+        `this is a fault of the hook, not of the backend: fix the subject's ${by}() or the plugin's testing.copy()`,
+      );
+    });
+    const image = await named(by, opened);
     image.#original = this;
     this.#images.add(image);
     return image;

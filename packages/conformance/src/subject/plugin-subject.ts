@@ -9,6 +9,7 @@ import type {
   TcpEndpoint,
 } from "@engenho/sdk";
 import { CannotRunError } from "./cannot-run-error.ts";
+import { CopyError } from "./copy-error.ts";
 import { storeName } from "./store-name.ts";
 import type { Damage, StoreContext, Subject } from "./subject.ts";
 
@@ -90,7 +91,11 @@ export async function scratchSubject(target: PluginTarget): Promise<Subject> {
   const crash = async (context: StoreContext, survivor: StoreContext): Promise<StoreBackend> => {
     // Nothing is awaited before the copy, so that it shows the store at the instant of the call.
     const from = testing.scratch(address, storeName(context));
-    await testing.copy?.(from, testing.scratch(address, storeName(survivor)));
+    try {
+      await testing.copy?.(from, testing.scratch(address, storeName(survivor)));
+    } catch (cause) {
+      throw new CopyError(cause);
+    }
     return await open(survivor);
   };
   const compact = async (context: StoreContext): Promise<void> =>

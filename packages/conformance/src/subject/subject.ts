@@ -105,9 +105,10 @@ export interface Subject {
   openExisting?(context: StoreContext): Promise<StoreBackend>;
   /**
    * Simulates a process crash: copies the store to `survivor`, which is empty, and opens the copy.
-   * Finish the copy before the first `await`. For a server, copy the data in one transaction
-   * instead, and do not set `steps`. To roll a shared store back, the suite also passes that store
-   * as `survivor`, before and after its `cleanup`. The hook may reject then.
+   * Finish the copy before the first `await`, as `copyDirectory` from `@engenho/sdk/files` does.
+   * For a server, copy the data in one transaction instead, and do not set `steps`. To roll a
+   * shared store back, the suite also passes that store as `survivor`, before and after its
+   * `cleanup`. The hook may reject then.
    */
   crash?(context: StoreContext, survivor: StoreContext): Promise<StoreBackend>;
   /**

@@ -1,11 +1,11 @@
 /** Builds a subject from a driver program. Its hooks use only the protocol and signals. */
 
 import { createHash } from "node:crypto";
-import { cpSync, lstatSync } from "node:fs";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { BackendError, redactAddress, redactMessage, type StoreBackend } from "@engenho/sdk";
+import { copyDirectory } from "@engenho/sdk/files";
 import { type RunningProgram, startProgram } from "@engenho/sdk/program";
 import { CannotRunError } from "../cannot-run-error.ts";
 import type { StoreContext, Subject } from "../subject.ts";
@@ -100,17 +100,11 @@ export async function programSubject(source: ProgramSource): Promise<Subject> {
     const program = await programs.start(directory);
     return await program.openBackend();
   };
-  const copyDirectory = (
+  const copyFiles = (
     { directory }: StoreContext,
     survivor: StoreContext,
   ): Promise<StoreBackend> => {
-    whilePaused(programs.groupsIn(directory), () => {
-      cpSync(directory, survivor.directory, {
-        recursive: true,
-        verbatimSymlinks: true,
-        filter: isCopyable,
-      });
-    });
+    whilePaused(programs.groupsIn(directory), () => copyDirectory(directory, survivor.directory));
     return open(survivor);
   };
   const copyOnServer = async (
@@ -129,7 +123,7 @@ export async function programSubject(source: ProgramSource): Promise<Subject> {
     name: `driver program ${command.map((word) => basename(redactWord(word))).join(" ")}`,
     open,
     reopen: open,
-    ...(template === undefined && { crash: copyDirectory }),
+    ...(template === undefined && { crash: copyFiles }),
     ...(methods.has("copy") && { crash: copyOnServer }),
     ...(methods.has("destroy") && {
       cleanup: ({ directory }) =>
@@ -153,12 +147,6 @@ export async function programSubject(source: ProgramSource): Promise<Subject> {
 /** Masks `--password=…` and the passwords of URLs. */
 export function redactWord(word: string): string {
   return redactAddress(` ${word}`).slice(1);
-}
-
-/** Sockets and FIFOs hold no data, and cannot be copied. */
-function isCopyable(path: string): boolean {
-  const stats = lstatSync(path);
-  return !stats.isSocket() && !stats.isFIFO();
 }
 
 /** Opens one store to learn which optional methods the program has. */

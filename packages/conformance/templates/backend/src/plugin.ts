@@ -27,6 +27,7 @@ export const plugin: BackendPlugin = {
     // Remove everything that the scratch store at the given address holds. A closed Map is gone.
     destroy: async () => {},
     // Add `copy(from, to)` once the backend declares durability, to enable the crash tests, and
-    // `truncate(address, ref)` for the corruption tests.
+    // `truncate(address, ref)` for the corruption tests. If a store is a directory, copy it with
+    // `copyDirectory` from "@engenho/sdk/files".
   },
 };
