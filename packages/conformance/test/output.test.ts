@@ -44,6 +44,7 @@ describe("the summary", () => {
       "  error knownFailures lists T-9, which is not a requirement: remove it",
       "  failed T-2 MUST title of T-2",
       "    falls short",
+      thrownHere,
       "    npx conformance './my backend.ts' --filter T-2 --seed 5",
       "  skipped T-3 MUST title of T-3",
       "    cannot be seen from here",
@@ -59,6 +60,8 @@ describe("the summary", () => {
     ]);
   });
 });
+
+const thrownHere = expect.stringMatching(/^ +\(thrown at .*output\.test\.ts:\d+:\d+\)$/);
 
 test("of failed scenarios with one cause, the shortest is shown", async () => {
   const failing = [3, 1, 2].map((steps, i) =>
@@ -89,10 +92,12 @@ test("failures from the same place are shown once, with the ids of the others", 
   expect(summaryLines(report, options).slice(2, -5)).toEqual([
     "  failed T-0 MUST title of T-0",
     "    one and the same",
+    thrownHere,
     "    same cause: T-1, T-2, T-3, T-4, T-6, T-7, T-8, T-9 and 1 more",
     "    conformance ./my.ts --filter T-0 --seed 5",
     "  failed T-5 MUST title of T-5",
     "    another line",
+    thrownHere,
     "    conformance ./my.ts --filter T-5 --seed 5",
     "  to accept these failures for now, add: --known-failure T-0,T-5",
   ]);
@@ -110,9 +115,11 @@ test("a provisional failure is marked as such, and not grouped with a binding on
   expect(summaryLines(report, options).slice(2, -5)).toEqual([
     "  failed T-2 MUST title of T-2",
     "    falls short",
+    thrownHere,
     "    conformance ./my.ts --filter T-2 --seed 5",
     "  failed T-1 MUST title of T-1",
     "    falls short",
+    thrownHere,
     "    provisional: does not affect the verdict until the next major version",
     "    conformance ./my.ts --filter T-1 --seed 5",
     "  to accept these failures for now, add: --known-failure T-2",
@@ -129,6 +136,7 @@ test("the table counts what does not apply, and a report without a command has n
   expect(lines.slice(2)).toEqual([
     "  failed T-2 MUST title of T-2",
     "    falls short",
+    thrownHere,
     "",
     "subject  profile  result          passed  failed  skipped  not applicable",
     "fake     core     not-conformant       1       1        0               2",

@@ -78,15 +78,19 @@ export function createProgress(
     if (command !== undefined) terminal.line(paint.dim(`    ${command}`));
   };
   const showFailure = (report: RequirementReport): void => {
-    const { id, violates = id, inSetUp } = report;
+    const { id, violates = id, inSetUp, explanation } = report;
     const own = inSetUp === true ? `while preparing ${id}` : id;
     const ids = violates === id ? own : `${violates} (found by ${id})`;
     const head = `${subject}: ${paint.red("failed")} ${ids}`;
     const cause = rootCauseOf(report, shown);
-    const first = shown.find((each) => rootCauseOf(each, shown) === cause);
+    const first = shown.find((each) =>
+      explanation === undefined
+        ? rootCauseOf(each, shown) === cause
+        : each.explanation?.cause === explanation.cause,
+    );
     shown.push(report);
     if (first !== undefined) return terminal.line(`${head} (same cause as ${first.id})`);
-    terminal.line(`${head} ${report.message}`);
+    terminal.line(`${head} ${explanation?.summary ?? report.message}`);
     showReplay(report);
   };
   const showResult = ({ report, details }: RequirementOutcome): void => {

@@ -10,9 +10,12 @@ const textFields: ReadonlySet<string> = new Set([
   "backend",
   "commandOptions",
   "errors",
+  "lines",
   "message",
   "notes",
+  "remarks",
   "story",
+  "summary",
   "text",
   "warnings",
 ]);

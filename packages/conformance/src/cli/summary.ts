@@ -4,7 +4,7 @@ import { plural } from "../checks/scenarios/plural.ts";
 import { type FailureGroup, groupFailures, noHeadline } from "../report/failure-groups.ts";
 import { replayCommand, wholeCommand } from "../report/replay-command.ts";
 import { describeSize, smallRunName, untestedLines } from "../report/run-size.ts";
-import { traceLines } from "../report/trace-lines.ts";
+import { shortTraceLines, traceLines } from "../report/trace-lines.ts";
 import { labelledCounts, stoppedWords, verdictOf } from "../report/wording.ts";
 import { requirements as suite } from "../requirements/index.ts";
 import { storeName } from "../subject/store-name.ts";
@@ -55,7 +55,7 @@ function findings(report: Report, subject: SubjectReport, paint: Paint): string[
     ...subject.errors.map((error) => `  ${paint.red("error")} ${error}`),
     ...groups.slice(0, detailedCauses).flatMap((group) => detail(report, subject, group, paint)),
     ...groups.slice(detailedCauses).map(({ first, others }) => {
-      return `  ${paint.red("failed")} ${someIds([first, ...others])}: ${first.message}`;
+      return `  ${paint.red("failed")} ${someIds([first, ...others])}: ${first.explanation?.summary ?? first.message}`;
     }),
     ...otherResults(report, subject, paint),
     ...keptStores(report, subject),
@@ -71,12 +71,15 @@ function detail(
   { headline: named, first, others }: FailureGroup,
   paint: Paint,
 ): string[] {
-  const heading = named === undefined ? noHeadline : headline(named);
+  const { explanation } = first;
+  const heading = explanation?.summary ?? (named === undefined ? noHeadline : headline(named));
+  const isOwnHeading = explanation === undefined && named?.id === first.id;
   const lines = [
     `  ${paint.red("failed")} ${paint.bold(heading)}`,
-    ...(named?.id === first.id ? [] : [`    found by ${first.id}: ${first.title}`]),
+    ...(explanation?.lines ?? []).map((line) => `      ${line}`),
+    ...(isOwnHeading ? [] : [`    found by ${first.id}: ${first.title}`]),
     `    ${first.message}`,
-    ...traceLines(first).map((line) => `      ${line}`),
+    ...shortTraceLines(first).map((line) => `      ${line}`),
   ];
   if (first.provisional === true) {
     lines.push("    provisional: does not affect the verdict until the next major version");
@@ -158,6 +161,8 @@ function acceptAdvice({ command }: Report, groups: readonly FailureGroup[]): str
 function nextSteps({ command }: Report, groups: readonly FailureGroup[], paint: Paint): string[] {
   const ids = groups
     .slice(0, detailedCauses)
+    // A requirement's advice is a guess, which must not compete with a proof.
+    .filter(({ first }) => first.explanation === undefined)
     .flatMap((group) => group.headline?.id ?? [])
     .filter((id) => suite.some((each) => each.id === id));
   if (ids.length === 0 || command === undefined) return [];

@@ -9,7 +9,7 @@ import type { RequirementReport, SelectedRequirement } from "../verdict/report.t
 export interface FailureGroup {
   /** The requirement that names the bug. Undefined if none does, as for a leak in every check. */
   readonly headline: SelectedRequirement | undefined;
-  /** The failure that is easiest to read: the one with the fewest calls. */
+  /** The failure that is easiest to read: an explained one, or that with the fewest calls. */
   readonly first: RequirementReport;
   readonly others: readonly RequirementReport[];
 }
@@ -18,14 +18,41 @@ export interface FailureGroup {
 const fewChecks = 3;
 
 /** The heading of a group without a headline. */
-export const noHeadline: string = "A failure outside what the checks are about";
+export const noHeadline: string = "The backend failed in a call that many checks make";
 
 /** Groups the failed results. Those that affect the verdict come first, then the clearest. */
 export function groupFailures(results: readonly RequirementReport[]): FailureGroup[] {
   const failed = results.filter(({ status }) => status === "failed").toSorted(clearestFirst);
   // A failure that affects the verdict is never filed with one that does not.
   const groups = Map.groupBy(failed, (each) => `${decides(each)} ${rootCauseOf(each, failed)}`);
-  return [...groups.values()].map((members) => groupOf(members, failed, results));
+  return ledByExplanations([...groups.values()].map((each) => groupOf(each, failed, results)));
+}
+
+/** Joins the groups that one mistake of the author explains, and puts those first. */
+function ledByExplanations(groups: readonly FailureGroup[]): FailureGroup[] {
+  const membersOf = ({ first, others }: FailureGroup): RequirementReport[] => [first, ...others];
+  const joined = Map.groupBy(groups, (group) => {
+    const cause = bestExplained(membersOf(group))?.explanation?.cause;
+    return cause === undefined ? group : `${decides(group.first)} ${cause}`;
+  });
+  const rank = ({ first }: FailureGroup): number =>
+    2 * Number(!decides(first)) + Number(first.explanation === undefined);
+  return [...joined.values()]
+    .flatMap((parts) => {
+      const members = parts.flatMap(membersOf);
+      const first = bestExplained(members);
+      if (first === undefined) return parts;
+      const others = members.filter((each) => each !== first);
+      return [{ headline: parts[0]?.headline, first, others }];
+    })
+    .toSorted((a, b) => rank(a) - rank(b));
+}
+
+function bestExplained(members: readonly RequirementReport[]): RequirementReport | undefined {
+  const explained = members.filter(({ explanation }) => explanation !== undefined);
+  const replayed = explained.filter(({ explanation }) => explanation?.replayed === true);
+  const length = ({ explanation }: RequirementReport): number => explanation?.lines.length ?? 0;
+  return (replayed.length > 0 ? replayed : explained).toSorted((a, b) => length(a) - length(b))[0];
 }
 
 /** A key that is equal for the failures of one group. */

@@ -6,6 +6,7 @@ import type { Report, RequirementReport, SubjectReport } from "../verdict/report
 import { type Markup, markup } from "./markup.ts";
 import { replayCommand } from "./replay-command.ts";
 import { describeSize } from "./run-size.ts";
+import { explanationLines } from "./trace-lines.ts";
 import { selectionWords } from "./wording.ts";
 
 /** A JUnit test case. */
@@ -76,8 +77,10 @@ function caseOf(report: Report, subject: SubjectReport, requirement: Requirement
   const base = { name: `${id} ${level} ${title}`, durationMs, text: "" };
   if (status === "passed") return { ...base, outcome: "passed", message: "" };
   if (failsRun(requirement)) {
-    const text = replayCommand(report, [subject], id) ?? "";
-    return { ...base, outcome: "failure", message, text };
+    const { explanation, remarks = [] } = requirement;
+    const explained = explanation === undefined ? [] : [...explanationLines(requirement), message];
+    const text = [explained, remarks, replayCommand(report, [subject], id) ?? []].flat().join("\n");
+    return { ...base, outcome: "failure", message: explanation?.summary ?? message, text };
   }
   const skipped = notJudged === true ? "inconclusive: " : "";
   const why = { failed: "failed, but does not affect the verdict: ", skipped };

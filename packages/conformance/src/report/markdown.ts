@@ -6,7 +6,7 @@ import { type FailureGroup, groupFailures, noHeadline } from "./failure-groups.t
 import { pieces } from "./prose.ts";
 import { replayCommand } from "./replay-command.ts";
 import { describeSize, untestedLines } from "./run-size.ts";
-import { traceLines } from "./trace-lines.ts";
+import { shortTraceLines } from "./trace-lines.ts";
 import { visible } from "./visible.ts";
 import {
   labelledCounts,
@@ -80,14 +80,17 @@ function finding(
   subject: SubjectReport,
   { headline, first: requirement, others: sameCause }: FailureGroup,
 ): string {
-  const { id, provisional, status, message, reason } = requirement;
+  const { id, provisional, status, message, reason, explanation } = requirement;
   const isRepeated = status === "failed" || requirement.notJudged === true;
   const replay = isRepeated ? replayCommand(report, [subject], id) : undefined;
   const notes = [
-    ...(headline?.id === id ? [] : [`found by ${code(id)}: ${prose(requirement.title)}`]),
+    ...(explanation?.lines ?? []).map(code),
+    ...(headline?.id === id && !explanation
+      ? []
+      : [`found by ${code(id)}: ${prose(requirement.title)}`]),
     ...(reason === undefined ? [] : [`known: ${code(reason)}`]),
     ...(message === undefined ? [] : [code(message)]),
-    ...traceLines(requirement).map(code),
+    ...shortTraceLines(requirement).map(code),
     ...(sameCause.length === 0
       ? []
       : [`same cause: ${sameCause.map((each) => code(each.id)).join(", ")}`]),
@@ -96,7 +99,7 @@ function finding(
   const mark = provisional === true ? ", provisional" : "";
   const heading =
     headline && `${code(headline.id)} ${headline.level}${mark}: ${prose(headline.title)}`;
-  const head = `- **${outcomeWords[outcomeOf(requirement)]}** ${heading ?? noHeadline}`;
+  const head = `- **${outcomeWords[outcomeOf(requirement)]}** ${explanation ? code(explanation.summary.replaceAll("`", "")) : (heading ?? noHeadline)}`;
   // A trailing backslash is a hard line break.
   return [head, ...notes].join("\\\n  ");
 }

@@ -10,7 +10,25 @@ const passedAloneRemark =
 
 /** The steps and calls of a failure, and the result of repeating it. */
 export function traceLines(result: RequirementReport): string[] {
-  return [...(result.passedAlone === true ? [passedAloneRemark] : []), ...stepLines(result)];
+  return [...remarkLines(result), ...stepLines(result)];
+}
+
+/** The same, but without the check's own steps if the author's calls explain the failure. */
+export function shortTraceLines(result: RequirementReport): string[] {
+  return result.explanation === undefined ? traceLines(result) : remarkLines(result);
+}
+
+/** The explanation of a failure as plain text, if it has one. */
+export function explanationLines({ explanation }: RequirementReport): string[] {
+  if (explanation === undefined) return [];
+  return [explanation.summary, ...explanation.lines.map((line) => `  ${line}`)];
+}
+
+function remarkLines({ passedAlone, remarks = [] }: RequirementReport): string[] {
+  return [
+    ...(passedAlone === true ? [passedAloneRemark] : []),
+    ...remarks.map((each) => `(${each})`),
+  ];
 }
 
 /**

@@ -24,6 +24,8 @@ export interface Finding extends Problem {
   readonly at?: HistoryPosition;
   /** Whether it is an expired time limit, and not a wrong answer. */
   readonly isTimeLimit?: boolean;
+  /** What was thrown. */
+  readonly error?: unknown;
 }
 
 /** Describes what a check threw. Load comes in bursts, so call it at once. */
@@ -54,6 +56,7 @@ export function errorFinding(
     ...(scenario && { trace: { story: scenario.steps, life: scenario.scenario } }),
     details: errorDetails(error),
     at,
+    error,
     isTimeLimit: hasTimedOut || chain.some((each) => each instanceof LimitError),
     excuse: hasTimedOut ? measureSlowness() : undefined,
   };
@@ -122,7 +125,7 @@ export function leakFinding(origin: string): Finding {
 export function strayFinding(error: unknown): Finding {
   const message = `uncaught error: ${errorLine(error)}`;
   const origin = originOf(error) ?? "stray";
-  return { failureKind: "stray", origin, message, details: errorDetails(error) };
+  return { failureKind: "stray", origin, message, error, details: errorDetails(error) };
 }
 
 /** If a change stream lost an event, the bug is there, whatever assertion noticed it. */

@@ -17,6 +17,8 @@ import { settleUnlessIdle, timedOut } from "../stores/timing/deadline.ts";
 import { causeChain } from "../subject/error-line.ts";
 import { type Attempt, stoppedAttempt } from "../verdict/attempt.ts";
 import { deriveSeed } from "./derive-seed.ts";
+import { comparisonLog, logComparison } from "./explain/audit.ts";
+import { explain } from "./explain/explain.ts";
 import {
   blameStream,
   closingFindings,
@@ -52,6 +54,8 @@ export async function runAttempt(
   const scope = createScope(requirement.id, settings);
   const calls = new CallLog();
   scope.history = calls.history;
+  const log = comparisonLog();
+  if (log !== undefined) calls.history.records = [];
   const stores = new OpenStores(prepared.subject, settings, { calls, throughHandle });
   const record: CheckRecord = { findings: [], notes: new Set(), calls, isOver: false };
 
@@ -74,6 +78,7 @@ export async function runAttempt(
   const failedStores = findings.flatMap(({ at }) => lineage(at?.store));
   const keptStores = settings.keep ? stores.keep(failedStores.map((each) => each.directory)) : [];
 
+  const lastActive = calls.history.position;
   scope.progress = 0;
   const closing = await runInScope(scope, () => stores.close(timeoutMs));
   // A `close` that waits for a hung call is not a second failure.
@@ -93,6 +98,12 @@ export async function runAttempt(
   // What a backend has left open, such as a transaction, can block the hook.
   const hasLeftOver = leaks.length + scope.strayErrors.length + closing.problems.length > 0;
   const hasServerStalled = closing.isCleanupLate && !hasLeftOver;
+  if (log !== undefined) logComparison(log, prepared, requirement.id, calls.history.records ?? []);
+  const target = { prepared, settings: run, id: requirement.id };
+  for (const [index, each] of isConfirmation ? [] : findings.entries()) {
+    const explained = await explain(each, (each.at ?? lastActive).store, target, signal);
+    findings[index] = { ...each, trace: { ...each.trace, ...explained } };
+  }
   const problems = findings
     .map((each): Finding => ({ ...each, excuse: excuseFor(each, calls, hasServerStalled) }))
     .map((each) => (lostEvent === undefined ? each : blameStream(each, lostEvent, requirement)))

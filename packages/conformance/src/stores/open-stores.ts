@@ -8,6 +8,7 @@ import type { Subject } from "../subject/subject.ts";
 import type { StepListener } from "./check-context.ts";
 import type { CheckSettings } from "./check-settings.ts";
 import type { Store } from "./context.ts";
+import { recordOpening } from "./driver-calls/record-opening.ts";
 import { StoreHistory } from "./history/call-history.ts";
 import { openFilesBelow } from "./leaks/open-files.ts";
 import { currentScope, noteProgress, runOutsideScopes } from "./leaks/requirement-scope.ts";
@@ -281,7 +282,11 @@ export class OpenStores {
     if (this.#ended) throw hasEnded();
     noteLastCall("open");
     const entry = store.start("open", hook, []);
-    const opened: unknown = await store.follow(entry, open, () => this.#calls.noteRejection(entry));
+    const opened: unknown = await store.follow(
+      entry,
+      () => recordOpening(store.driverCalls, hook, open),
+      () => this.#calls.noteRejection(entry),
+    );
     if (!isBackend(opened)) {
       throw new CannotRunError(
         "the subject returned an object that is not a StoreBackend: it has no apply() or close()",

@@ -18,7 +18,10 @@ export interface Problem extends Symptom {
   /** What, other than the backend, explains it. Only a time limit or EMFILE can have one. */
   readonly excuse?: string | undefined;
   /** What the report shows about it. It never affects a result. */
-  readonly trace?: Pick<RequirementReport, "story" | "life" | "calls" | "callCount">;
+  readonly trace?: Pick<
+    RequirementReport,
+    "story" | "life" | "calls" | "callCount" | "explanation" | "remarks"
+  >;
   /** Stacks and causes, for `--verbose`. */
   readonly details?: string;
 }

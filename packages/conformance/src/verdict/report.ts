@@ -77,6 +77,19 @@ export interface RequirementReport {
   readonly durationMs: number;
   /** Why it failed or was skipped, in one line. */
   readonly message?: string;
+  /** The mistake in the author's own methods, if their calls prove one. */
+  readonly explanation?: {
+    /** The first call that was wrong, in one line. */
+    readonly summary: string;
+    /** The calls that show it. */
+    readonly lines: readonly string[];
+    /** The method and the rule that it broke. Only compare it with others. */
+    readonly cause: string;
+    /** Set if the writes were repeated in a new store, to find out what the failure needs. */
+    readonly replayed?: true;
+  };
+  /** Facts that may help without an explanation, such as where an error was thrown. */
+  readonly remarks?: readonly string[];
   /** The trace of a failed scenario, one line per step. */
   readonly story?: readonly string[];
   /** The calls that led to the failure. Of a long history, only the most relevant ones. */

@@ -5,7 +5,7 @@ import { fileURLToPath } from "node:url";
 import { shellQuote } from "@engenho/sdk/internal";
 import { beforeAll, describe, test, vi } from "vitest";
 import { limitOptions, replayOptions } from "../report/replay-command.ts";
-import { traceLines } from "../report/trace-lines.ts";
+import { explanationLines, shortTraceLines } from "../report/trace-lines.ts";
 import { requirements as suite } from "../requirements/index.ts";
 import { profiles, type Requirement } from "../requirements/requirement.ts";
 import { inProcessExecutor } from "../run/executor.ts";
@@ -120,8 +120,9 @@ function failure(
     quick: lives.keepsLimits,
   });
   const message = [
+    ...explanationLines(report),
     `${report.message} (seed ${seed})`,
-    ...traceLines(report).map((line) => `  ${line}`),
+    ...shortTraceLines(report).map((line) => `  ${line}`),
     `Repeat: npx conformance ${[path, ...limitOptions(given), options].join(" ")}`,
   ].join("\n");
   // The stack of a failed assertion points into the suite. Other stacks may point at the bug.

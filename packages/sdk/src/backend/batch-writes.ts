@@ -3,6 +3,7 @@
 import { BackendError, type ResourceRef } from "../contract/index.ts";
 import { nextTurn } from "./async/next-turn.ts";
 import type { Driver, Expected, Written } from "./driver.ts";
+import { observed } from "./observed.ts";
 import type { StoredEntry } from "./stored-entry.ts";
 
 /** One write of a batch. No two writes of a batch have the same reference. */
@@ -45,6 +46,7 @@ export function batchWrites(
   if (typeof writeMany !== "function") throw new TypeError("writeMany must be a function");
   if (![maxWrites, maxBytes].every((limit) => Number.isInteger(limit) && limit > 0))
     throw new TypeError("maxWrites and maxBytes must be positive integers");
+  const send = observed("writeMany", writeMany);
   const queue: QueuedWrite[] = [];
   let isRunning = false;
 
@@ -60,7 +62,7 @@ export function batchWrites(
   async function run(): Promise<void> {
     for (let batch = takeBatch(); batch.length > 0; batch = takeBatch()) {
       try {
-        settle(batch, await writeMany(batch.map(({ write }) => write)));
+        settle(batch, await send(batch.map(({ write }) => write)));
       } catch (error) {
         for (const { reject } of batch) reject(error);
       }

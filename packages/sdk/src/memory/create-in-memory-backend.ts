@@ -2,7 +2,8 @@
 
 import type { StoreBackend } from "../contract/index.ts";
 import { removeDriverAudit } from "../backend/audit-driver.ts";
-import { type BackendOptions, createBackend, type Driver } from "../backend/index.ts";
+import { createOwnBackend } from "../backend/create-backend.ts";
+import type { BackendOptions, Driver } from "../backend/index.ts";
 
 /** Stores nothing. The cache in `createBackend` holds the only copy of the data. */
 const memoryDriver: Driver = {
@@ -26,7 +27,7 @@ const memoryDriver: Driver = {
 export async function createInMemoryBackend(
   options: Partial<BackendOptions> = {},
 ): Promise<StoreBackend> {
-  const backend = await createBackend(memoryDriver, { name: "in-memory", ...options });
+  const backend = await createOwnBackend(memoryDriver, { name: "in-memory", ...options });
   removeDriverAudit(backend);
   return backend;
 }

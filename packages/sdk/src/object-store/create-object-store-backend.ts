@@ -1,7 +1,9 @@
 /** Opens a store on an ObjectStore. */
 
 import { checkTimeout } from "../backend/check-driver.ts";
-import { type BackendOptions, createBackend, systemClock } from "../backend/index.ts";
+import { createOwnBackend } from "../backend/create-backend.ts";
+import { type BackendOptions, systemClock } from "../backend/index.ts";
+import { observed } from "../backend/observed.ts";
 import type { StoreBackend } from "../contract/index.ts";
 import { LogDriver } from "./log-driver.ts";
 import { positionOf } from "./log-state.ts";
@@ -59,15 +61,16 @@ export async function createObjectStoreBackend(
   }
   const purge = options.purge === true;
   const slowsDown = options.pollMs === undefined;
-  const driver = new LogDriver(objects, { create, readOnly, purge, pollMs, slowsDown, clock });
-  const backend = await createBackend(driver, {
+  const store = observed("objects", objects);
+  const driver = new LogDriver(store, { create, readOnly, purge, pollMs, slowsDown, clock });
+  const backend = await createOwnBackend(driver, {
     // Each poll already shows whether the system answers.
     idleSyncMs: Infinity,
     ...options,
     capabilities: { durability: "process", ...options.capabilities },
     positions: { of: positionOf },
   });
-  return Object.defineProperty(backend, objectsKey, { value: objects });
+  return Object.defineProperty(backend, objectsKey, { value: store });
 }
 
 function checkObjectStore(objects: ObjectStore): void {

@@ -57,7 +57,7 @@ export class Requests {
     let found: readonly string[] = [];
     for (;;) {
       const cursor = found.at(-1) ?? after;
-      const page = await this.#send("list", (signal) => this.#objects.list(cursor, signal));
+      const page = await this.#send("list", cursor, (signal) => this.#objects.list(cursor, signal));
       if (!Array.isArray(page?.keys)) throw misbehaved("list must return { keys, more }");
       const keys: readonly string[] = page.keys;
       const fresh = keys.filter((key) => key > cursor).sort();
@@ -70,7 +70,7 @@ export class Requests {
 
   async get(key: string, likelyBytes = 0): Promise<Uint8Array | undefined> {
     const extraMs = likelyBytes / slowestBytesPerMs;
-    const bytes = await this.#send("get", (signal) => this.#objects.get(key, signal), extraMs);
+    const bytes = await this.#send("get", key, (signal) => this.#objects.get(key, signal), extraMs);
     if (bytes === undefined || isBytes(bytes)) return bytes;
     throw misbehaved("get must return a Uint8Array, or undefined for a missing object");
   }
@@ -79,7 +79,7 @@ export class Requests {
   async create(key: string, bytes: Uint8Array): Promise<boolean> {
     const send = (signal: AbortSignal): Promise<boolean> =>
       this.#objects.create(key, bytes, signal);
-    const isCreated = await this.#send("create", send, bytes.length / slowestBytesPerMs);
+    const isCreated = await this.#send("create", key, send, bytes.length / slowestBytesPerMs);
     if (typeof isCreated === "boolean") return isCreated;
     throw misbehaved("create must return true, or false if the key exists");
   }
@@ -88,7 +88,7 @@ export class Requests {
     for (let start = 0; start < keys.length; start += keysPerRemove) {
       const some = keys.slice(start, start + keysPerRemove);
       const extraMs = some.length * slowestMsPerRemovedKey;
-      await this.#send("remove", (signal) => this.#objects.remove(some, signal), extraMs);
+      await this.#send("remove", some, (signal) => this.#objects.remove(some, signal), extraMs);
     }
   }
 
@@ -110,7 +110,12 @@ export class Requests {
     await this.#objects.close?.();
   }
 
-  async #send<T>(name: string, call: (signal: AbortSignal) => Promise<T>, extraMs = 0): Promise<T> {
+  async #send<T>(
+    name: string,
+    keys: string | readonly string[],
+    call: (signal: AbortSignal) => Promise<T>,
+    extraMs = 0,
+  ): Promise<T> {
     let failure: BackendError | undefined;
     const deadline = this.now() + patienceMs;
     for (const [attempt, pauseMs] of pausesMs.entries()) {
@@ -127,7 +132,8 @@ export class Requests {
       } catch (error) {
         // Only the refusal of a first attempt proves that nothing has happened.
         if (attempt === 0 && BackendError.is(error) && !error.retryable) throw error;
-        failure = failureOf(error);
+        const argument = typeof keys === "string" ? `"${keys}"` : `["${keys[0]}", …]`;
+        failure = failureOf(error, `${name}(${argument})`);
         if (!failure.retryable) break;
       }
     }
@@ -136,11 +142,13 @@ export class Requests {
 }
 
 /** An error of a client library most likely comes from the network. */
-function failureOf(cause: unknown): BackendError {
+function failureOf(cause: unknown, call: string): BackendError {
   const { code, reason, retryable } = BackendError.from(cause);
   return BackendError.is(cause)
     ? new BackendError(code, reason, { retryable, outcome: "unknown", cause })
-    : new BackendError("unavailable", reason || "the object store did not answer", { cause });
+    : new BackendError("unavailable", `${reason || "no answer"}, in the object store's ${call}`, {
+        cause,
+      });
 }
 
 /** Client libraries wrap the system's error in a few of their own. */

@@ -76,7 +76,7 @@ class Load {
 
 /** @param firstPageSize Doubles with each page, up to the usual size. */
 export async function loadPages(
-  connection: Connection,
+  connection: Pick<Connection, "request">,
   firstPageSize: number,
   isShared: boolean,
 ): Promise<LoadedStore> {
@@ -93,7 +93,7 @@ export async function loadPages(
 
 /** Sends at least one page, also for an empty store. */
 export async function replaceInPages(
-  connection: Connection,
+  connection: Pick<Connection, "request">,
   entries: readonly StoredEntry[],
   firstPageSize: number,
   parseLast: (result: JsonObject) => Written,

@@ -1,6 +1,7 @@
 /** A Driver whose methods are requests to a program. */
 
 import type { Driver, Position, Written } from "../backend/index.ts";
+import { observed } from "../backend/observed.ts";
 import type { LiveState } from "../contract/index.ts";
 import { changePoller } from "./change-poller.ts";
 import type { Connection } from "./connection.ts";
@@ -39,9 +40,10 @@ export function programDriver(
     return decodeWritten(result);
   }
 
+  const pages = { request: observed("pages", connection.request.bind(connection)) };
   const driver: Driver = {
     failureSignal: connection.failed,
-    load: () => loadPages(connection, firstPageSize, isShared),
+    load: () => loadPages(pages, firstPageSize, isShared),
     put: (entry, expected) =>
       connection.request("put", { ...encodeEntry(entry), expected }, parseWritten),
     remove: (ref, expected) =>
@@ -52,8 +54,7 @@ export function programDriver(
   if (isShared) driver.changes = async (from, signal) => poller.follow(from, signal);
   if (methods.has("sync")) driver.sync = () => connection.request("sync", {}, parsePosition);
   if (methods.has("replaceAll")) {
-    driver.replaceAll = (entries) =>
-      replaceInPages(connection, entries, firstPageSize, parseWritten);
+    driver.replaceAll = (entries) => replaceInPages(pages, entries, firstPageSize, parseWritten);
   }
   if (methods.has("check"))
     driver.check = (entry) => connection.request("check", encodeEntry(entry), () => {});

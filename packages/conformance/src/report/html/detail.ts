@@ -5,7 +5,7 @@ import type { Report, RequirementReport } from "../../verdict/report.ts";
 import { type Markup, markup } from "../markup.ts";
 import { pieces } from "../prose.ts";
 import { replayCommand } from "../replay-command.ts";
-import { traceLines } from "../trace-lines.ts";
+import { explanationLines, traceLines } from "../trace-lines.ts";
 import { outcomeWords } from "../wording.ts";
 
 /** A result that one or more subjects share. */
@@ -63,17 +63,18 @@ function entryLine(report: Report, { subjects, result }: Entry): Markup {
     (index) => markup`<bdi data-subject="${index}">${report.subjects[index]?.name}</bdi> `,
   );
   const notes = [
+    trace(explanationLines(result)),
     ...(message === undefined ? [] : [markup`<code>${message}</code>`]),
-    trace(result),
+    trace(traceLines(result)),
     ...(reason === undefined ? [] : [markup` Known: ${reason}.`]),
     ...(seed === undefined ? [] : [markup` <small>seed of the check ${seed}</small>`]),
   ];
   return markup`<div><dt>${names}<b class="${outcome}">${outcomeWords[outcome]}</b></dt><dd>${notes}</dd></div>`;
 }
 
-/** Renders the trace of a failed scenario, if there is one. */
-export function trace(result: RequirementReport): Markup | undefined {
-  const items = traceLines(result).map((line) => markup`<li>${line}</li>`);
+/** Renders the lines of a trace, if there are any. */
+export function trace(lines: readonly string[]): Markup | undefined {
+  const items = lines.map((line) => markup`<li>${line}</li>`);
   return items.length === 0 ? undefined : markup`<ul class="trace">${items}</ul>`;
 }
 

@@ -3,8 +3,9 @@
 import { type FailureGroup, groupFailures, noHeadline } from "../failure-groups.ts";
 import { type Markup, markup } from "../markup.ts";
 import { replayCommand } from "../replay-command.ts";
-import type { Report, SubjectReport } from "../../verdict/report.ts";
+import type { Report, RequirementReport, SubjectReport } from "../../verdict/report.ts";
 import { untestedLines } from "../run-size.ts";
+import { shortTraceLines } from "../trace-lines.ts";
 import { sentence, trace } from "./detail.ts";
 import { plural } from "../../checks/scenarios/plural.ts";
 
@@ -27,7 +28,8 @@ export function causeList(report: Report): readonly Markup[] {
     const name = report.subjects.length > 1 ? markup`<bdi>${subject.name}</bdi>: ` : undefined;
     const checks = plural(others.length + 1, "check");
     const text =
-      headline === undefined ? markup`<bdi>${first.message}</bdi>` : sentence(headline.title);
+      explained(first) ??
+      (headline === undefined ? markup`<bdi>${first.message}</bdi>` : sentence(headline.title));
     return markup`<li>${name}<a href="#${anchor}">${headline?.id ?? "Failure"}</a> <small>${first.level}, ${checks}</small> ${text}</li>`;
   });
   return items.length === 0 ? [] : [markup`<ul class="causes" aria-label="Causes">${items}</ul>`];
@@ -56,12 +58,13 @@ function failureItem(report: Report, { subject, group, anchor }: Cause): Markup 
     headline &&
     markup`${isListed ? link(headline.id) : `${headline.id} `}${headline.level} ${sentence(headline.title)}`;
   const parts = [
-    markup`<p><b class="failed"><bdi>${subject.name}</bdi></b> ${heading ?? noHeadline}</p>`,
-    headline?.id === first.id
+    markup`<p><b class="failed"><bdi>${subject.name}</bdi></b> ${explained(first) ?? heading ?? noHeadline}</p>`,
+    trace(first.explanation?.lines ?? []),
+    headline?.id === first.id && first.explanation === undefined
       ? undefined
       : markup`<p>Found by ${link(first.id)}${sentence(first.title)}</p>`,
     markup`<p><code>${first.message}</code></p>`,
-    trace(first),
+    trace(shortTraceLines(first)),
     others.length === 0
       ? undefined
       : markup`<p>Same cause: ${others.map(({ id }) => link(id))}</p>`,
@@ -70,6 +73,10 @@ function failureItem(report: Report, { subject, group, anchor }: Cause): Markup 
       : markup`<p>Repeat: <code class="command">${command}</code></p>`,
   ];
   return markup`<li id="${anchor}">${parts}</li>`;
+}
+
+function explained({ explanation }: RequirementReport): Markup | undefined {
+  return explanation && markup`<bdi>${sentence(explanation.summary)}</bdi>`;
 }
 
 /** Missing hooks, and the remarks of checks, such as a time limit that cut one short. */

@@ -1,6 +1,6 @@
 /** Opens a subject once to read its backend's name and capabilities. */
 
-import type { Capabilities } from "@engenho/sdk";
+import { BackendError, type Capabilities, defaultCapabilities } from "@engenho/sdk";
 import { whyUntestable } from "./untestable.ts";
 import { CannotRunError } from "../../subject/cannot-run-error.ts";
 import { capabilitiesFault } from "./capabilities-fault.ts";
@@ -9,6 +9,8 @@ import { formatDuration, settleUnlessIdle, timedOut } from "../../stores/timing/
 import { errorLine } from "../../subject/error-line.ts";
 import { manifestFault } from "./manifest-fault.ts";
 import { OpenStores } from "../../stores/open-stores.ts";
+import { CallLog } from "../../stores/timing/call-log.ts";
+import { prove } from "../explain/explain.ts";
 import type { Subject } from "../../subject/subject.ts";
 import { rememberSource, sourceOf } from "../../subject/subject-source.ts";
 import { wrapSubject } from "../../subject/wrap-subject.ts";
@@ -32,7 +34,8 @@ export async function prepareSubject(
   settings: CheckSettings,
 ): Promise<PreparedSubject> {
   const { timeoutMs, measureSlowness } = settings;
-  const stores = new OpenStores(subject, settings);
+  const calls = new CallLog();
+  const stores = new OpenStores(subject, settings, { calls });
   try {
     const instance = await settleUnlessIdle(stores.openFresh(), timeoutMs);
     if (instance === timedOut) {
@@ -48,12 +51,25 @@ export async function prepareSubject(
     return { ...usableHooks(subject), backend: name, capabilities: structuredClone(capabilities) };
   } catch (error) {
     const reason =
-      error instanceof CannotRunError ? error.message : `open() failed: ${errorLine(error)}`;
+      error instanceof CannotRunError
+        ? error.message
+        : `open() failed: ${whyNotOpen(error, calls)}`;
     throw new CannotRunError(`${subject.name}: ${stores.withoutPaths(reason)}`, { cause: error });
   } finally {
     await stores.close(timeoutMs);
     await stores.remove();
   }
+}
+
+/** Names the author's method, so that its mistake is not taken for a wrong address. */
+function whyNotOpen(error: unknown, calls: CallLog): string {
+  const message = errorLine(error);
+  const record = calls.history.position.store?.driverCalls;
+  const found = record && prove({ message, error }, record, defaultCapabilities)?.found;
+  if (found === undefined) return message;
+  // A BackendError is deliberate, and says what to do.
+  if (BackendError.is(found.call.thrown?.error) && found.call.method === "load") return message;
+  return found.call.thrown === undefined ? `${found.summary}; ${message}` : found.summary;
 }
 
 /** Removes a `cutPower` hook that only simulates a crash. */

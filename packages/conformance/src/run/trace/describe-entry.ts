@@ -134,7 +134,7 @@ function describeError(error: unknown): string {
 }
 
 /** Shortens the random part of a revision or cursor. Decimal numbers stay whole. */
-function showToken(token: string | undefined): string {
+export function showToken(token: string | undefined): string {
   return show(token).replaceAll(/[\da-f]{16,}/g, (run) =>
     /[a-f]/.test(run) ? `${run.slice(0, 3)}…${run.slice(-3)}` : run,
   );

@@ -7,7 +7,7 @@ import { excerpt } from "./excerpt.ts";
 import { historyLines } from "./history-lines.ts";
 
 export function withTrace(finding: Finding, stores: OpenStores): Problem {
-  const { at, isTimeLimit: _isTimeLimit, ...facts } = finding;
+  const { at, isTimeLimit: _isTimeLimit, error: _error, ...facts } = finding;
   const problem = { ...facts, message: stores.withoutPaths(facts.message) };
   const lines = at === undefined ? [] : historyLines(at);
   // A store that was only opened has nothing to show.

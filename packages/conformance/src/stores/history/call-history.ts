@@ -3,6 +3,7 @@
  */
 
 import type { ResourceList, WatchEvent } from "@engenho/sdk";
+import { CallRecord, isThenable } from "../driver-calls/call-record.ts";
 import { captureArgument, captureResult } from "./capture.ts";
 import { FaultJudge, Judgements } from "./fault-judge.ts";
 import type { HistoryEntry } from "./history-entry.ts";
@@ -33,6 +34,8 @@ export class CallHistory {
   readonly judgements: Judgements = new Judgements();
   /** Reads the counter of the time for which this process was blocked. */
   readonly blockedMs: () => number;
+  /** If it is set, it collects the records of all stores, and so keeps them alive. */
+  records: CallRecord[] | undefined;
   #time = 0;
   #lastActive: StoreHistory | undefined;
   readonly #abandoned = { from: Infinity, to: 0 };
@@ -108,6 +111,8 @@ export class StoreHistory {
   readonly directory: string;
   readonly createdAt: number;
   readonly judge: FaultJudge;
+  /** The calls that reached the author's code, if the backend is built on the SDK. */
+  readonly driverCalls: CallRecord;
   entries: HistoryEntry[] = [];
   /** The number of entries that were dropped to bound memory. */
   forgotten = 0;
@@ -119,6 +124,8 @@ export class StoreHistory {
     this.#clock = clock;
     this.original = original;
     this.judge = new FaultJudge(clock.judgements);
+    this.driverCalls = new CallRecord(original?.driverCalls);
+    clock.records?.push(this.driverCalls);
     this.createdAt = clock.position.time;
   }
 
@@ -199,7 +206,9 @@ export class StoreHistory {
 
   /** Runs and records one of the subject's hooks. */
   hook<T>(name: string, args: readonly unknown[], call: () => T): T {
-    return this.follow(this.start("hook", name, args), call);
+    return this.follow(this.start("hook", name, args), () =>
+      this.driverCalls.hook(name, args, call),
+    );
   }
 
   #forgetOldCalls(): void {
@@ -241,10 +250,6 @@ export function recordWatchCall<T>(watch: object, name: string, call: () => T): 
 export function recordWatchEvent(watch: object, result: unknown, isError = false): void {
   const opened = watches.get(watch);
   opened?.store.settle(opened.store.start("event", "next", [], opened.entry), result, isError);
-}
-
-function isThenable(value: unknown): boolean {
-  return typeof (value as Partial<PromiseLike<unknown>> | null | undefined)?.then === "function";
 }
 
 function isAborted(args: readonly unknown[]): boolean {

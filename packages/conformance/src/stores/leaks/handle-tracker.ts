@@ -165,7 +165,7 @@ function captureOrigin(frames: number): { readonly stack?: string } {
 }
 
 /** The places in a stack, innermost first: `file:///…/driver.ts:12:5`, `node:net:1105:8`. */
-function stackFrames(stack: string): string[] {
+export function stackFrames(stack: string): string[] {
   return stack.split("\n").flatMap((line) => {
     const place = /((?:file:|node:|\/|[A-Za-z]:\\)[^()]*:\d+:\d+)\)?$/.exec(line)?.[1];
     return place === undefined || place.replace(/:\d+:\d+$/, "").endsWith(ownFile) ? [] : [place];
@@ -200,7 +200,7 @@ function isLibraryPool(place: string): boolean {
   return /pool|undici/i.test(inPackages.at(-1) ?? "");
 }
 
-function displayPlace(place: string): string {
+export function displayPlace(place: string): string {
   const position = /:\d+:\d+$/.exec(place)?.[0] ?? "";
   const file = place.slice(0, place.length - position.length);
   const path = file.startsWith("file:") ? fileURLToPath(file) : file;

@@ -3,6 +3,7 @@
 import { systemClock } from "../async/clock.ts";
 import { checkDriver, checkTimeout, copyDriver } from "../check-driver.ts";
 import type { Driver } from "../driver.ts";
+import { observed } from "../observed.ts";
 import { LogFollower } from "./log-follower.ts";
 import type { PolledLog } from "./polled-log.ts";
 
@@ -31,7 +32,7 @@ export function withPolling(driver: Driver, log: PolledLog): PollingDriver {
   if (typeof log.latest !== "function" || typeof log.readAfter !== "function")
     throw new TypeError("log.latest and log.readAfter must be functions");
   checkTimeout("pollMs", pollMs);
-  const follower = new LogFollower(log, pollMs, clock);
+  const follower = new LogFollower(observed("log", log), pollMs, clock);
   const wake = (): void => follower.wake();
 
   const inner = copyDriver(driver);

@@ -1,6 +1,6 @@
 /** Steps that look past a handle's cache, at what its driver has stored. */
 
-import type { ResourceRef } from "@engenho/sdk";
+import type { ResourceRef, StoreBackend } from "@engenho/sdk";
 import { assertBytes, violate } from "../../assertions.ts";
 import { keepsBytes } from "../../fixtures/kind-capabilities.ts";
 import { refOf } from "../model.ts";
@@ -24,6 +24,11 @@ type Audit = (refs: readonly ResourceRef[]) => Promise<
   }[]
 >;
 
+/** The hook that reads resources from the driver, if the backend has it. */
+export function auditOf(backend: StoreBackend): Audit | undefined {
+  return Reflect.get(backend, auditKey) as Audit | undefined;
+}
+
 /**
  * Compares what the system holds with the model, by the best means that the subject offers. A
  * handle may answer from a cache, which hides what its driver has lost.
@@ -44,7 +49,7 @@ export function verifyStored(): Step {
 export function auditDriver(): Step {
   return step(async (scenario) => {
     const { backend, capabilities, model } = scenario;
-    const audit = Reflect.get(backend, auditKey) as Audit | undefined;
+    const audit = auditOf(backend);
     if (typeof audit !== "function")
       return scenario.skipStep(
         "an unwrapped backend that createBackend built from a Driver without changes()",

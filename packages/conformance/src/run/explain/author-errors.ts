@@ -1,0 +1,72 @@
+/** Finds the call of the author's code whose error made a check fail. */
+
+import { BackendError } from "@engenho/sdk";
+import type { DriverCall } from "../../stores/driver-calls/driver-call.ts";
+import { displayPlace, stackFrames } from "../../stores/leaks/handle-tracker.ts";
+import { causeChain } from "../../subject/error-line.ts";
+import type { Disagreement } from "./disagreement.ts";
+import { describeError, methodOf, nameOf } from "./words.ts";
+
+/** The directory that holds this package and the SDK. */
+const packages = /^(?:file:\/\/)?(.*\/)conformance\/(?:src|dist)\//.exec(import.meta.url)?.[1];
+
+const streamMethods: ReadonlySet<string> = new Set(["changes", "sync", "latest", "readAfter"]);
+
+/** The first stack frame outside Node and our packages, and who called it if it is a library's. */
+export function placeOf(error: unknown): string | undefined {
+  const places = causeChain(error)
+    .toReversed()
+    .flatMap(({ stack }) => stackFrames(String(stack)))
+    .filter((place) => !isOurs(place));
+  const caller = places.find((place) => !place.includes("/node_modules/"));
+  const shown = new Set([places[0] ?? [], caller ?? []].flat());
+  return shown.size === 0 ? undefined : [...shown].map(displayPlace).join(", called from ");
+}
+
+function isOurs(place: string): boolean {
+  if (/^node:|[/\\]node_modules[/\\](?:@engenho|fast-check|@?vitest)[/\\]/.test(place)) return true;
+  const inPackages = packages === undefined ? undefined : place.split(packages)[1];
+  return /^(?:sdk|conformance)\/(?:src|dist)\//.test(inPackages ?? "");
+}
+
+/** The calls that threw, except for conflicts, which are results. */
+export function failedCalls(calls: readonly DriverCall[]): DriverCall[] {
+  return calls.filter(({ handle, thrown, isVoid }) => {
+    if (handle === undefined || thrown === undefined || isVoid) return false;
+    return !BackendError.is(thrown.error, "conflict") && !BackendError.is(thrown.error, "aborted");
+  });
+}
+
+/** The SDK copies errors, and many assertions only quote them, so their text is compared too. */
+export function callBehind(
+  calls: readonly DriverCall[],
+  message: string,
+  error: unknown,
+): DriverCall | undefined {
+  const stacks = new Set(causeChain(error).map(({ stack }) => stack));
+  const isQuoted = ({ thrown }: DriverCall): boolean => {
+    const reason = BackendError.from(thrown?.error).reason.slice(0, 80);
+    return reason.length > 3 && message.includes(reason);
+  };
+  const failed = failedCalls(calls);
+  const isCause = ({ thrown }: DriverCall): boolean =>
+    thrown?.error instanceof Error && stacks.has(thrown.error.stack);
+  return failed.find(isCause) ?? failed.find(isQuoted);
+}
+
+/** The SDK reconnects after such an error, so a check may only see what it delays. */
+export function lastStreamError(calls: readonly DriverCall[]): DriverCall | undefined {
+  return failedCalls(calls).findLast(({ method }) => streamMethods.has(method));
+}
+
+export function thrownBy(call: DriverCall): Disagreement {
+  const { written = [], target, batch = [], thrown, method } = call;
+  const isOneKey = written.length === 1 && batch.length <= 1 && method !== "replaceAll";
+  const item = isOneKey ? written[0] : target;
+  const place = placeOf(thrown?.error);
+  const text = describeError(thrown?.error);
+  const summary = `${methodOf(call)}${item ? ` of ${nameOf(item)}` : ""} threw ${text}${place ? ` (at ${place})` : ""}`;
+  // Keys and numbers differ between the errors of one mistake, but their first words do not.
+  const rule = `${/^[^\d"'/]{0,24}/.exec(text)?.[0]}${place ?? ""}`;
+  return { rule, summary, call, about: item ? [item] : [] };
+}

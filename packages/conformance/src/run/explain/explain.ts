@@ -1,0 +1,144 @@
+/** Explains a failure by the calls that reached the author's code. It never changes a result. */
+
+import { crc32 } from "node:zlib";
+import { BackendError, type Capabilities } from "@engenho/sdk";
+import type { CheckSettings } from "../../stores/check-settings.ts";
+import type { CallRecord } from "../../stores/driver-calls/call-record.ts";
+import type { DriverCall } from "../../stores/driver-calls/driver-call.ts";
+import type { StoreHistory } from "../../stores/history/call-history.ts";
+import { causeChain, errorLine } from "../../subject/error-line.ts";
+import type { RequirementReport } from "../../verdict/report.ts";
+import type { Finding } from "../findings.ts";
+import { callBehind, lastStreamError, placeOf, thrownBy } from "./author-errors.ts";
+import { callLines } from "./call-lines.ts";
+import { firstDisagreement } from "./compare.ts";
+import { describeHook } from "./describe-call.ts";
+import { type Disagreement, timeOf } from "./disagreement.ts";
+import { findGap, findStall } from "./interruptions.ts";
+import { isFault, Model } from "./model.ts";
+import { type Proof, reduce } from "./reduce.ts";
+import type { ReplayTarget } from "./replay.ts";
+
+type Explained = Pick<RequirementReport, "explanation" | "remarks">;
+type Symptom = Pick<Finding, "message" | "error" | "isTimeLimit">;
+
+/** One mistake can fail dozens of checks, so only the first failure with each cause is reduced. */
+const reductions = new WeakMap<CheckSettings, Map<string, ReturnType<typeof reduce>>>();
+
+/** Never rejects. Call it once the check's stores are closed, because it may open others. */
+export async function explain(
+  finding: Finding,
+  store: StoreHistory | undefined,
+  target: ReplayTarget,
+  signal: AbortSignal,
+): Promise<Explained> {
+  if (store === undefined || finding.failureKind === "leak") return {};
+  try {
+    return await explainRecord(finding, store.driverCalls, target, signal);
+  } catch (error) {
+    return { remarks: [`the suite could not compare the driver's calls: ${errorLine(error)}`] };
+  }
+}
+
+async function explainRecord(
+  finding: Finding,
+  record: CallRecord,
+  target: ReplayTarget,
+  signal: AbortSignal,
+): Promise<Explained> {
+  const proof = prove(finding, record, target.prepared.capabilities);
+  if (proof === undefined) {
+    const remarks = remarksOn(finding, [...record.calls, ...record.laterCalls]);
+    return remarks.length === 0 ? {} : { remarks };
+  }
+  const cause = causeOf(proof.found);
+  const fault = proof.history.findLast((call) => isFault(call) && call.start < timeOf(proof.found));
+  const known = reductions.get(target.settings) ?? new Map();
+  reductions.set(target.settings, known);
+  const id = `${target.prepared.subject.name} ${cause} ${fault?.method}`;
+  const isFirst = !known.has(id) && finding.isTimeLimit !== true;
+  if (isFirst) known.set(id, reduce(target, proof, signal));
+  // The others wait, because with --bail the first failure to end is the one that is shown.
+  const reduction: Awaited<ReturnType<typeof reduce>> = await known.get(id);
+  const reduced = isFirst && reduction !== "passes" ? reduction : undefined;
+
+  const { found, history } = reduced ?? proof;
+  const lines = callLines(history, found, reduced !== undefined);
+  const needsMore = isFirst && reduction === "passes" && found.call.method === "load";
+  if (needsMore) {
+    const without = fault === undefined ? "" : " that is closed normally, without any fault";
+    lines.push(`(the same writes are stored correctly in a new store${without})`);
+  } else if (reduced !== undefined && fault !== undefined) {
+    lines.push("(these calls alone show it, without the check's crash or fault)");
+  }
+  const replayed = reduced !== undefined || needsMore;
+  return { explanation: { summary: found.summary, lines, cause, ...(replayed && { replayed }) } };
+}
+
+/** The rule can quote an error, and so a part of a secret. */
+function causeOf({ call, rule }: Disagreement): string {
+  return `${call.method} ${crc32(rule).toString(16)}`;
+}
+
+/** The first wrong result, or else the error, stall or gap that the check ran into. */
+export function prove(
+  { message, error, isTimeLimit }: Symptom,
+  record: CallRecord,
+  capabilities: Capabilities,
+): Proof | undefined {
+  const model = new Model(record, capabilities);
+  const history = [...model.history, ...record.laterCalls];
+  const wrong = firstDisagreement(model);
+  if (wrong !== undefined) return { found: wrong, history };
+  const failed = callBehind([...record.calls, ...record.laterCalls], message, error);
+  // After a fault, an error may be right, and the check knows what is wrong with it.
+  const isUnprovoked = (call: DriverCall): boolean =>
+    !history.some((each) => isFault(each) && each.method !== "crash" && each.start < call.end);
+  if (failed !== undefined)
+    return isUnprovoked(failed) ? { found: withRule(model, thrownBy(failed)), history } : undefined;
+  const hasWaited =
+    isTimeLimit === true ||
+    causeChain(error).some((each) => BackendError.is(each) && each.timeLimit === "feedTimeoutMs");
+  if (Math.min(model.firstFaultAt, model.endsAt) < Infinity) return undefined;
+  const broken = lastStreamError(model.calls);
+  const silence = broken === undefined ? findStall(model) : thrownBy(broken);
+  const gap = /\breset/.test(message) ? findGap(model) : undefined;
+  const found = hasWaited ? (silence ?? gap) : gap;
+  return found && { found, history };
+}
+
+/** Adds what the map would have answered, where clients commonly throw instead. */
+function withRule(model: Model, found: Disagreement): Disagreement {
+  const { method, start, end, target, written = [], expected } = found.call;
+  const items = target === undefined ? written : [target];
+  const states = items.map(({ key }) =>
+    model.possible(key, start, end).filter(({ call }) => call?.thrown === undefined),
+  );
+  const isMissing = states.some((versions) => versions.every(({ content }) => !content));
+  const exists = states.some((versions) => versions.every(({ content }) => content));
+  const rules: Readonly<Record<string, string | false>> = {
+    get: isMissing && "the key does not exist, so it must return undefined",
+    read: isMissing && "the key does not exist, so it must return undefined",
+    create: exists && "the key exists, so it must return false",
+    remove: isMissing && expected === undefined && "a missing key is not an error",
+  };
+  const rule = end < model.endsAt && rules[method];
+  return rule ? { ...found, summary: `${found.summary}; ${rule}` } : found;
+}
+
+/** Facts that may help, although they prove nothing. */
+function remarksOn(finding: Finding, calls: readonly DriverCall[]): string[] {
+  const { message, error, failureKind } = finding;
+  const failed = callBehind(calls, message, error);
+  const stream = lastStreamError(calls);
+  // An assertion's own place is in the suite, but it may wrap an error of the backend.
+  const root = causeChain(error).at(-1);
+  const place = root?.name === "AssertionError" || failed !== undefined ? undefined : placeOf(root);
+  const fault = failureKind === "stray" ? calls.findLast(isFault) : undefined;
+  return [
+    failed && thrownBy(failed).summary,
+    place && `thrown at ${place}`,
+    fault && `the last fault: ${describeHook(fault)}`,
+    stream && !failed && `the change stream's last error: ${thrownBy(stream).summary}`,
+  ].flatMap((remark) => remark || []);
+}

@@ -1,0 +1,127 @@
+/** The calls that reached the author's code for one store, over all of its handles. */
+
+import { decodeEnvelope, type ResourceRef } from "@engenho/sdk";
+import { tryReading } from "../history/entry-reference.ts";
+import { type CallArguments, type DriverCall, type Handle, keyed } from "./driver-call.ts";
+
+/** Bounds memory. Nearly every bug shows long before. */
+const maxItems = 50_000;
+const maxLaterCalls = 100;
+
+/** These leave the resources as they are. Any other hook ends the comparison. */
+const harmlessHooks: ReadonlySet<string> = new Set([
+  "compact",
+  "disconnect",
+  "fail",
+  "networkFault",
+  "reconnect",
+  "restart",
+]);
+
+/** Shared by all stores, because a crash image is compared with the writes to its original. */
+let clock = 0;
+
+export function tick(): number {
+  return ++clock;
+}
+
+export class CallRecord {
+  /** The record of the store that this one is a crash image of. */
+  readonly original: CallRecord | undefined;
+  /** In the order in which they started. */
+  readonly calls: DriverCall[] = [];
+  /** The last errors and hooks after the comparison has ended. */
+  readonly laterCalls: DriverCall[] = [];
+  /** From this time on, the store may have changes that the record lacks. */
+  endsAt: number = Infinity;
+  #items = 0;
+
+  constructor(original?: CallRecord) {
+    this.original = original;
+  }
+
+  get isComplete(): boolean {
+    return this.endsAt === Infinity;
+  }
+
+  endComparison(): void {
+    this.endsAt = Math.min(this.endsAt, tick());
+  }
+
+  /** Counts what the record keeps. */
+  grow(items: number): void {
+    this.#items += items;
+    if (this.#items > maxItems) this.endComparison();
+  }
+
+  start(method: string, args: CallArguments, handle?: Handle): DriverCall {
+    const call = { method, ...args, ...(handle && { handle }), start: tick(), end: Infinity };
+    if (this.isComplete) this.calls.push(call);
+    else if (handle === undefined) this.#keepLater(call);
+    this.grow(1 + (args.written?.length ?? 0));
+    return call;
+  }
+
+  fail(call: DriverCall, error: unknown): void {
+    call.end = tick();
+    call.thrown = { error };
+    if (call.start > this.endsAt && call.handle !== undefined) this.#keepLater(call);
+  }
+
+  /** Records how a call settles. The caller gets the call's own result or promise. */
+  follow<T>(call: DriverCall, invoke: () => T, capture?: (result: Awaited<T>) => void): T {
+    const end = (result: Awaited<T>): void => {
+      call.end = tick();
+      this.capture(call, () => capture?.(result));
+    };
+    try {
+      const answer = invoke();
+      if (!isThenable(answer)) {
+        end(answer as Awaited<T>);
+        return answer;
+      }
+      // A query builder runs once for each `then`, so only its promise is shared.
+      const promise = Promise.resolve(answer);
+      promise.then(end, (error: unknown) => this.fail(call, error));
+      return promise as T;
+    } catch (error) {
+      this.fail(call, error);
+      throw error;
+    }
+  }
+
+  /** Reads a result, which may have any shape. The SDK reports a malformed one. */
+  capture(call: DriverCall, read: () => void): void {
+    try {
+      if (this.isComplete) read();
+    } catch {
+      call.isVoid = true;
+      // Its position and revision are unknown.
+      if (call.written !== undefined) this.endComparison();
+    }
+  }
+
+  /** Runs and records one of the subject's hooks. */
+  hook<T>(name: string, [argument]: readonly unknown[], invoke: () => T): T {
+    const ref = name.startsWith("outside.") ? outsideReference(argument) : undefined;
+    if (ref === undefined && !harmlessHooks.has(name)) this.endComparison();
+    const args = {
+      ...(ref && { written: [keyed(ref)] }),
+      ...(typeof argument === "string" && { argument }),
+    };
+    return this.follow(this.start(name, args), invoke);
+  }
+
+  #keepLater(call: DriverCall): void {
+    if (this.laterCalls.push(call) > maxLaterCalls) this.laterCalls.shift();
+  }
+}
+
+function outsideReference(argument: unknown): ResourceRef | undefined {
+  if (!(argument instanceof Uint8Array)) return argument as ResourceRef;
+  return tryReading(() => decodeEnvelope(argument).ref);
+}
+
+export function isThenable(value: unknown): boolean {
+  return typeof (value as Partial<PromiseLike<unknown>> | null | undefined)?.then === "function";
+}

@@ -1,0 +1,372 @@
+/** A failure is explained by the author's own calls. The bugs are model-written. */
+
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { setImmediate as nextTurn } from "node:timers/promises";
+import {
+  BackendError,
+  createBackend,
+  type Driver,
+  referenceKey,
+  type StoreBackend,
+  type StoredEntry,
+} from "@engenho/sdk";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { remoteSubject } from "../mutants/subjects/remote/subject.ts";
+import { fail } from "../src/checks/assertions.ts";
+import { protectAddress, redactReport } from "../src/cli/secrets.ts";
+import { renderReport, requirements, runSuite, type Subject } from "../src/index.ts";
+import { groupFailures } from "../src/report/failure-groups.ts";
+import { explanationLines } from "../src/report/trace-lines.ts";
+import type { Context } from "../src/stores/context.ts";
+import { requirement, runAll, runOne } from "./support/fake-backend.ts";
+import { plant, type Source } from "./support/planted-bugs.ts";
+
+function scratch(): string {
+  const directory = mkdtempSync(join(tmpdir(), "engenho-explained-"));
+  onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
+  return directory;
+}
+
+test.for<[Source, string, string, string, RegExp]>([
+  [
+    "driver",
+    "INSERT OR REPLACE",
+    "INSERT",
+    "CORE-044",
+    /^`put` of .* threw UNIQUE .*sqlite-backend\.ts:\d+/,
+  ],
+  [
+    "driver",
+    'namespace === "" ?',
+    "namespace === null ?",
+    "CORE-102",
+    /^`load` returned the envelope of .* namespace: '' }/,
+  ],
+  [
+    "driver",
+    "keyOf(ref), envelope,",
+    "keyOf(ref), envelope.subarray(0, 50),",
+    "CORE-100",
+    /^`load` .* only the first 50 of/,
+  ],
+  [
+    "driver",
+    "envelope, revision FROM",
+    "envelope, name AS revision FROM",
+    "CORE-104",
+    /^`load` .* the revision of an earlier one/,
+  ],
+  [
+    "log",
+    "ORDER BY position",
+    "ORDER BY position DESC",
+    "EXT-001",
+    /^`readAfter` returned position \d+ after/,
+  ],
+  [
+    "log",
+    "position > ? ORDER",
+    "position > ? + 1 ORDER",
+    "WATCH-029",
+    /^`readAfter` left out the record/,
+  ],
+  [
+    "log",
+    '(found ?? "absent")',
+    "found",
+    "CORE-044",
+    /^`writeMany` reported a conflict .* it did not exist/,
+  ],
+  [
+    "log",
+    "write.expected !== undefined &&",
+    "false &&",
+    "CONC-013",
+    /^`writeMany` (stored|removed) .*expected/,
+  ],
+  [
+    "log",
+    "found !== undefined;",
+    "found === undefined;",
+    "CORE-044",
+    /returned replaced: true, although it did not/,
+  ],
+  [
+    "log",
+    "Id: row.previousCommitId",
+    "Id: row.commitId",
+    "WATCH-029",
+    /^`readAfter` returned previousCommitId/,
+  ],
+  [
+    "log",
+    ".run(position, commitId);",
+    ".run(previous, commitId);",
+    "CORE-044",
+    /^`latest` returned position 1, although/,
+  ],
+  [
+    "objects",
+    "of keys)",
+    "of keys.slice(1))",
+    "CORE-123",
+    /although (it existed|`remove` should have)/,
+  ],
+  [
+    "objects",
+    'startsWith("."))',
+    'startsWith(".")).slice(0, 20)',
+    "CORE-123",
+    /^`list` did not return/,
+  ],
+  [
+    "program",
+    "json.dumps(changes)]",
+    'json.dumps([c for c in changes if "envelope" in c])]',
+    "EXT-001",
+    /^`changes` did not report the removal/,
+  ],
+  [
+    "program",
+    "if is_full else None",
+    "if False else None",
+    "CORE-100",
+    /^`load` did not return .*page 1: .*next: null/s,
+  ],
+])("in the %s, %s becomes %s", async ([source, right, wrong, id, expected]) => {
+  const subject = await plant(scratch(), source, right, wrong);
+  const report = await runAll(requirements, subject, { ids: [id], thoroughSeconds: 1 });
+  expect(report.requirements.flatMap(explanationLines).join("\n")).toMatch(expected);
+});
+
+test("a first open that fails names the method, the key and the rule", async () => {
+  const subject = await plant(scratch(), "objects", '"ENOENT", readFile', '"EIO", readFile');
+  await expect(runAll(requirements, subject)).rejects.toThrow(
+    /`get` of "engenho-format" threw ENOENT.*so it must return undefined$/,
+  );
+});
+
+type Entries = Map<string, StoredEntry>;
+
+/** A durable store on a map. `vary` replaces some methods of its driver. */
+function onMap(vary: (entries: Entries, inner: Driver) => Partial<Driver> = () => ({})): Subject {
+  const stores = new Map<string, Entries>();
+  const open: Subject["open"] = ({ directory }) => {
+    const entries = stores.get(directory) ?? new Map();
+    stores.set(directory, entries);
+    const inner: Driver = {
+      load: async () => ({ entries: entries.values() }),
+      put: async (entry) => void entries.set(referenceKey(entry.ref), entry),
+      remove: async (ref) => void entries.delete(referenceKey(ref)),
+      close: async () => {},
+    };
+    const capabilities = { durability: "process", sharing: "exclusive" } as const;
+    return createBackend(Object.freeze({ ...inner, ...vary(entries, inner) }), {
+      name: "map",
+      capabilities,
+    });
+  };
+  return {
+    name: "map",
+    open,
+    reopen: open,
+    crash({ directory }, survivor) {
+      stores.set(survivor.directory, new Map(stores.get(directory)));
+      return open(survivor);
+    },
+    damage: { truncate: async ({ directory }) => stores.get(directory)?.clear() },
+  };
+}
+
+let counter = 1_000;
+
+function apply(backend: StoreBackend, name: string): Promise<unknown> {
+  const manifest = { apiVersion: "v1", kind: "Node", metadata: { name }, value: counter++ };
+  return backend.apply("json", Buffer.from(JSON.stringify(manifest)));
+}
+
+/** Writes these names, takes a crash image, and fails whatever it holds. */
+function crashAfter(...names: string[]) {
+  return async (context: Context) => {
+    for (const name of names) await apply(context.backend, name).catch(() => {});
+    await context.crash();
+    fail("the check's own message");
+  };
+}
+
+async function explained(check: (context: Context) => Promise<void>, subject: Subject) {
+  const lines = explanationLines(await runOne(check, subject));
+  return lines.map((line) =>
+    line.trim().replaceAll(/(, )?\d+ bytes, revision "[^-]*-(\d+)"/g, "$1v$2"),
+  );
+}
+
+const ignoresExisting = onMap((entries, inner) => ({
+  put: async (...args) => (entries.has(referenceKey(args[0].ref)) ? undefined : inner.put(...args)),
+}));
+
+describe("the calls that are shown", () => {
+  test("leave out other keys, and a crash that the failure does not need", async () => {
+    expect(await explained(crashAfter("a", "b", "a", "c"), ignoresExisting)).toEqual([
+      "`load` returned an old version of Node a, although a later `put` had resolved",
+      "#1 handle 1: put(Node a, v1) → ok",
+      "#2 handle 1: put(Node a, v2) → ok",
+      "#3 handle 1: close() → ok",
+      "#4 handle 2: load() → [Node a (v1)]   ← wrong",
+      "(these calls alone show it, without the check's crash or fault)",
+    ]);
+  });
+
+  test("include a crash that it needs", async () => {
+    const subject = onMap((entries) => {
+      const buffered: StoredEntry[] = [];
+      return {
+        put: async (entry) => void buffered.push(entry),
+        close: async () => buffered.forEach((each) => entries.set(referenceKey(each.ref), each)),
+      };
+    });
+    expect(await explained(crashAfter("a"), subject)).toEqual([
+      "`load` did not return Node a, which `put` had stored",
+      "#1 handle 1: put(Node a, v1) → ok",
+      "(the store is copied, as a crash would leave it)",
+      "#2 handle 2: load() → []   ← wrong",
+      "(the same writes are stored correctly in a new store that is closed normally, without any fault)",
+    ]);
+  });
+
+  test("include the one other key that explains it, however unlike", async () => {
+    const subject = onMap((entries) => ({
+      put: async (entry) => void entries.set(String(entry.ref.name.length), entry),
+    }));
+    const check = crashAfter("aaa", "a", "aa", "xyz", "aaaa", "aaaaa", "aaaaaa");
+    expect((await explained(check, subject)).filter((line) => line.includes("put("))).toEqual([
+      "#1 handle 1: put(Node aaa, v1) → ok",
+      "#2 handle 1: put(Node xyz, v2) → ok",
+    ]);
+  });
+
+  test("overlap if the failure needs that", async () => {
+    const subject = onMap((_, inner) => {
+      let running = 0;
+      return {
+        async put(...args) {
+          if (running++ > 0) throw new Error("the file is busy");
+          await nextTurn();
+          running--;
+          await inner.put(...args);
+        },
+      };
+    });
+    const lines = await explained(async ({ backend }) => {
+      await Promise.all(["a", "b", "c"].map((name) => apply(backend, name)));
+    }, subject);
+    expect(lines[0]).toMatch(
+      /^`put` of Node b threw the file is busy \(at .*explanations\.test\.ts/,
+    );
+    expect(lines.at(-1)).toMatch(/^#2 .*\(overlaps #1\) {3}← wrong$/);
+  });
+});
+
+function storesAndThrows(outcome: "none" | "unknown"): Subject {
+  return onMap((_, inner) => ({
+    async put(...args) {
+      await inner.put(...args);
+      throw new BackendError("unavailable", "no reply", { outcome });
+    },
+  }));
+}
+
+test("a write that took effect is wrong only if its error denied that", async () => {
+  const [summary] = await explained(crashAfter("a"), storesAndThrows("none"));
+  expect(summary).toMatch(/^`put` threw an error with outcome `none`, but stored Node a/);
+  expect(await explained(crashAfter("a"), storesAndThrows("unknown"))).toEqual([]);
+});
+
+test("deliberate damage is not blamed on the driver", async () => {
+  const report = await runOne(async (context) => {
+    await apply(context.backend, "a");
+    await context.damage("truncate", { kind: "Node", name: "a" });
+    await context.reopen();
+    fail("the check's own message");
+  }, onMap());
+  expect(report.message).toBe("the check's own message");
+  expect(report.explanation).toBeUndefined();
+});
+
+test("a disagreement does not fail a check", async () => {
+  const report = await runOne(
+    (context) => crashAfter("a", "a")(context).catch(() => {}),
+    ignoresExisting,
+  );
+  expect(report.status).toBe("passed");
+});
+
+test("an uncaught error has its place, and the last fault", async () => {
+  const subject = onMap(() => ({ put: async () => void Promise.reject(new Error("too late")) }));
+  const report = await runOne(async (context) => {
+    context.recordFault("the reply is lost");
+    await apply(context.backend, "a");
+  }, subject);
+  expect(report.remarks).toEqual([
+    expect.stringMatching(/^thrown at .*explanations\.test\.ts:\d+:\d+$/),
+    "the last fault: network fault: the reply is lost",
+  ]);
+});
+
+test("one mistake is one group, which comes first in every format", async () => {
+  const report = await runSuite(
+    [ignoresExisting],
+    [
+      requirement("T-1", () => fail("something else")),
+      requirement("T-2", crashAfter("a", "a")),
+      requirement("T-3", (context) =>
+        crashAfter("a", "a")(context).catch(() => fail("another message")),
+      ),
+    ],
+  );
+  const groups = groupFailures(report.subjects[0]?.requirements ?? []);
+  expect(groups.map(({ others }) => 1 + others.length)).toEqual([2, 1]);
+  for (const format of ["json", "html", "markdown", "junit"] as const)
+    expect(JSON.stringify(renderReport(report, format))).toMatch(
+      /returned an old version of Node a.*← wrong/s,
+    );
+});
+
+test("a secret in the driver's error is masked", async () => {
+  const subject = onMap(() => ({ put: () => Promise.reject(new Error("hunter2secret is wrong")) }));
+  protectAddress("map://shop:hunter2secret@localhost/shop");
+  const check = requirement("T-1", async ({ backend }) => void (await apply(backend, "a")));
+  const json = JSON.stringify(redactReport(await runSuite([subject], [check])));
+  expect(json).toContain("`put` of Node a threw *** is wrong");
+  expect(json).not.toContain("hunter");
+});
+
+test.for(["log", "objects", "server"] as const)(
+  "a correct %s has no disagreement",
+  async (source) => {
+    const log = join(scratch(), "comparisons");
+    vi.stubEnv("ENGENHO_COMPARISON_LOG", log);
+    onTestFinished(() => void vi.unstubAllEnvs());
+    const subject =
+      source === "server" ? remoteSubject({ hasEndpoint: true }) : await plant(scratch(), source);
+    const ids = [
+      "CORE-102",
+      "CORE-103",
+      "CORE-123",
+      "CONC-013",
+      "CONC-014",
+      "EXT-001",
+      "EXT-017",
+      "SNAP-014",
+    ];
+    await runAll(requirements, subject, { ids, thoroughSeconds: 1 });
+    const checks = readFileSync(log, "utf8")
+      .trim()
+      .split("\n")
+      .map((line) => JSON.parse(line));
+    expect(checks.flatMap(({ disagreements }) => disagreements)).toEqual([]);
+    expect(checks.reduce((sum, { calls }) => sum + calls, 0)).toBeGreaterThan(200);
+  },
+);
