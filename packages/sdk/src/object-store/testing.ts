@@ -40,8 +40,8 @@ export function objectStoreTesting(
         const keys = await requests.list("");
         const { numbered, waiting, expiredRequests } = new Listing(keys);
         await requests.remove(keys.filter((key) => key.startsWith(testKeyPrefix)));
-        await requests.remove([...numbered, ...waiting].map(({ key }) => key));
-        await requests.remove([...expiredRequests, formatKey]);
+        const log = [...numbered, ...waiting].map(({ key }) => key);
+        await requests.remove([...log, ...expiredRequests, formatKey]);
       }),
 
     async copy(from, to) {

@@ -15,6 +15,7 @@ import { blaming, treatAsReadFromStore, treatAsResult } from "../../stores/histo
 import { describeStates, type Entry } from "./bodies.ts";
 import { keyPrefix, refOf, snapshotOf } from "./model.ts";
 import { plural } from "./plural.ts";
+import { readTogether } from "./read-together.ts";
 import { describeReference } from "./references.ts";
 import type { Scenario } from "./scenario.ts";
 import { showsEntry } from "./shows-entry.ts";
@@ -131,12 +132,15 @@ export async function assertCrashImage(
     states.at(-1)?.size,
   );
   const items: Resource[] = [];
-  for (const kind of new Set([
+  const kinds = new Set([
     ...scenario.population.kinds,
     ...scenario.model.refs().map((ref) => ref.kind),
-  ])) {
+  ]);
+  const lists = await readTogether(scenario, [...kinds], (kind) => {
     const listing = left.backend.list(kind, undefined, scenario.bodies.fullestFormat(kind));
-    const list = await scenario.awaitLongCall(`list of ${what}`, listing);
+    return scenario.awaitLongCall(`list of ${what}`, listing);
+  });
+  for (const list of lists) {
     items.push(...list.items);
     treatAsReadFromStore(items, list.items);
   }

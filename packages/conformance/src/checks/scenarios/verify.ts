@@ -12,11 +12,13 @@ import { eventually } from "../eventually.ts";
 import { snapshots } from "../fixtures/snapshot-capabilities.ts";
 import { refOf } from "./model.ts";
 import type { Random } from "./random.ts";
+import { readTogether } from "./read-together.ts";
 import { describeReference } from "./references.ts";
 import type { Scenario } from "./scenario.ts";
 import { formatShown } from "./shows-entry.ts";
 import { assertListed, assertSnapshot } from "./states.ts";
 import { assertShowsVersion } from "./versions.ts";
+import type { SavedCursor } from "./open-watch.ts";
 import { attribute, enforcing } from "../violations.ts";
 
 /** Switches to a handle, once it shows what was written through the others. */
@@ -80,6 +82,13 @@ export async function verifyGet(
   }
 }
 
+/** Gets several resources in their fullest formats. */
+export async function verifyGets(scenario: Scenario, refs: readonly ResourceRef[]): Promise<void> {
+  await readTogether(scenario, refs, (ref) =>
+    verifyGet(scenario, ref, scenario.bodies.fullestFormat(ref.kind)),
+  );
+}
+
 /** Lists one scope, and saves the list's cursor. */
 export async function verifyList(
   scenario: Scenario,
@@ -87,6 +96,27 @@ export async function verifyList(
   namespace: string | undefined,
   format: ResourceFormat,
 ): Promise<void> {
+  scenario.watches.keep(await compareList(scenario, kind, namespace, format));
+}
+
+/** Lists several scopes, and saves their cursors in that order. */
+export async function verifyLists(
+  scenario: Scenario,
+  scopes: readonly Omit<ResourceRef, "name">[],
+  format: ResourceFormat,
+): Promise<void> {
+  const cursors = await readTogether(scenario, scopes, ({ kind, namespace }) =>
+    compareList(scenario, kind, namespace, format),
+  );
+  for (const cursor of cursors) scenario.watches.keep(cursor);
+}
+
+async function compareList(
+  scenario: Scenario,
+  kind: string,
+  namespace: string | undefined,
+  format: ResourceFormat,
+): Promise<SavedCursor> {
   const { backend, model } = scenario;
   const scope = namespace === undefined ? "" : ` in ${JSON.stringify(namespace)}`;
   const what = `list ${describeReference({ kind, name: "*" })}${scope} as ${format}`;
@@ -128,8 +158,7 @@ export async function verifyList(
     model.learn(referenceKey(item.ref), present, item.revision, what, "CORE-073");
     scenario.overwriteBody(item);
   }
-  const { watches } = scenario;
-  watches.keep(watches.describeCursor(cursor, { kind, namespace, format }, "of a list"));
+  return scenario.watches.describeCursor(cursor, { kind, namespace, format }, "of a list");
 }
 
 /** Takes a snapshot and returns it. */
@@ -145,11 +174,17 @@ export async function verifySnapshot(scenario: Scenario): Promise<Uint8Array> {
 export async function verifyCounts(scenario: Scenario): Promise<void> {
   if (!scenario.hasOtherWriters) return assertCounts(scenario);
   // The counts need only be current after a read (EXT-001).
-  for (const kind of scenario.population.kinds)
-    await scenario.awaitCall(
+  await readTogether(scenario, scenario.population.kinds, (kind) =>
+    scenario.awaitCall(
       "list",
       scenario.backend.list(kind, "nowhere", scenario.bodies.fullestFormat(kind)),
-    );
+    ),
+  );
+  await verifyCountsAfterReads(scenario);
+}
+
+async function verifyCountsAfterReads(scenario: Scenario): Promise<void> {
+  if (!scenario.hasOtherWriters) return assertCounts(scenario);
   await eventually(scenario.backend, async () => assertCounts(scenario));
 }
 
@@ -174,31 +209,42 @@ function assertCounts({ backend, model, watches }: Scenario): void {
  * snapshot.
  */
 export async function verifyState(scenario: Scenario, random: Random): Promise<void> {
+  const cursors = await readTogether(scenario, planReads(scenario, random), (read) => read());
+  for (const cursor of cursors) if (cursor !== undefined) scenario.watches.keep(cursor);
+  await verifyCountsAfterReads(scenario);
+  await scenario.watches.settle();
+}
+
+/** Compares one read with the model. A list returns its cursor. */
+type Read = () => Promise<SavedCursor | undefined>;
+
+/** Makes every random choice in advance, so that none depends on the order of the replies. */
+function planReads(scenario: Scenario, random: Random): Read[] {
   const { kinds, namespaces, refs } = scenario.population;
   const present = scenario.model.refs();
-  const listKinds = async (): Promise<void> => {
-    for (const kind of new Set([...kinds, ...present.map((ref) => ref.kind)]))
-      await verifyList(scenario, kind, undefined, scenario.format(random, kind));
+  const list = (kind: string, namespace?: string): Read => {
+    const format = scenario.format(random, kind);
+    return () => compareList(scenario, kind, namespace, format);
   };
-  const listNamespaces = async (): Promise<void> => {
-    const kind = random.pick(kinds);
-    for (const namespace of namespaces)
-      await verifyList(scenario, kind, namespace, scenario.format(random, kind));
-  };
-  const getSome = async (): Promise<void> => {
-    for (const [i, ref] of [...random.some(present, 10), ...random.some(refs, 5)].entries()) {
-      const format = scenario.format(random, ref.kind);
+  const get = (ref: ResourceRef, index: number): Read => {
+    const format = scenario.format(random, ref.kind);
+    return async () => {
       await verifyGet(scenario, ref, format);
       // A second read may come from a cache.
-      if (i < 3) await verifyGet(scenario, ref, format);
-    }
+      if (index < 3) await verifyGet(scenario, ref, format);
+      return undefined;
+    };
   };
-  const checkSnapshot = async (): Promise<void> => {
-    if (scenario.isStress && snapshots(scenario.capabilities)) await verifySnapshot(scenario);
-  };
+  const snapshot: Read = async () => void (await verifySnapshot(scenario));
+  const plans: (() => Read[])[] = [
+    () => [...new Set([...kinds, ...present.map((ref) => ref.kind)])].map((kind) => list(kind)),
+    () => {
+      const kind = random.pick(kinds);
+      return namespaces.map((namespace) => list(kind, namespace));
+    },
+    () => [...random.some(present, 10), ...random.some(refs, 5)].map(get),
+    () => (scenario.isStress && snapshots(scenario.capabilities) ? [snapshot] : []),
+  ];
   // Shuffled, so that each kind of read is sometimes the first after the previous step.
-  const reads = [listKinds, listNamespaces, getSome, checkSnapshot];
-  for (const read of random.some(reads, reads.length)) await read();
-  await verifyCounts(scenario);
-  await scenario.watches.settle();
+  return random.some(plans, plans.length).flatMap((plan) => plan());
 }

@@ -5,7 +5,7 @@ import { assert, rejection } from "../../assertions.ts";
 import { plural } from "../plural.ts";
 import { describeReference } from "../references.ts";
 import { sizedStep, type Step } from "../step.ts";
-import { useHandle, verifyGet } from "../verify.ts";
+import { useHandle, verifyGets } from "../verify.ts";
 
 const resources = 9;
 
@@ -57,8 +57,7 @@ export function raceTwoBatches({ rounds }: { readonly rounds: number }): Step {
       for (const { write, call, by } of winners) await scenario.expect(write, call, undefined, by);
       for (const handle of [first, second]) {
         await useHandle(scenario, handle);
-        for (const ref of refs)
-          await verifyGet(scenario, ref, scenario.bodies.fullestFormat(ref.kind));
+        await verifyGets(scenario, refs);
       }
     }
   });

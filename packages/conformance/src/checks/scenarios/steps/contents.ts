@@ -15,7 +15,7 @@ import { plural } from "../plural.ts";
 import { describeReference, longestRefs } from "../references.ts";
 import { assertCrashImage } from "../states.ts";
 import { runStep, sizedStep, type Step, step } from "../step.ts";
-import { verifyGet, verifyList, verifySnapshot } from "../verify.ts";
+import { verifyGet, verifyGets, verifyList, verifyLists, verifySnapshot } from "../verify.ts";
 import { reopenAndVerify } from "./crashes.ts";
 import { reopen } from "./reopening.ts";
 
@@ -53,12 +53,12 @@ export function applySimilarReferences({
       Promise.all(watched.map((place) => watches.open({ ...place, format })));
     await watch();
     await watches.settle();
-    if (scenario.isStress) for (const ref of refs) await verifyGet(scenario, ref, format);
+    if (scenario.isStress) await verifyGets(scenario, refs);
     await scenario.writeAll(
       refs.map((ref) => ({ ref, entry: bodies.fresh(random, ref, "native") })),
     );
-    for (const { kind, namespace } of places) await verifyList(scenario, kind, namespace, format);
-    for (const ref of refs) await verifyGet(scenario, ref, format);
+    await verifyLists(scenario, places, format);
+    await verifyGets(scenario, refs);
     await watch();
     await watches.settle();
   });

@@ -11,7 +11,7 @@ import { plural } from "../plural.ts";
 import { describeReference } from "../references.ts";
 import type { Scenario } from "../scenario.ts";
 import { runStep, sizedStep, type Step, step } from "../step.ts";
-import { catchUp, useHandle, verifyGet } from "../verify.ts";
+import { catchUp, useHandle, verifyGets } from "../verify.ts";
 import { verifyStored } from "./driver-audit.ts";
 import { isShared } from "./other-clients.ts";
 
@@ -49,8 +49,7 @@ export function applySizeLadder({ maxKiB }: { readonly maxKiB: number }): Step {
     scenario.record(`apply ${lengths.length} bodies of 200 to ${lengths.at(-1) ?? 200} bytes`);
     await mapConcurrently(lengths, 4, (length) => apply(refOf(length), length));
     await useHandle(scenario, follower ?? scenario.backend);
-    for (const ref of scenario.model.refs())
-      await verifyGet(scenario, ref, bodies.fullestFormat(ref.kind));
+    await verifyGets(scenario, scenario.model.refs());
     await runStep(verifyStored(), scenario, random);
 
     scenario.record("replace every third body by one of a third of its size, and delete the rest");

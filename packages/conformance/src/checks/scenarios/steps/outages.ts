@@ -19,7 +19,7 @@ import type { Random } from "../random.ts";
 import { describeReference, unique } from "../references.ts";
 import type { Scenario } from "../scenario.ts";
 import { runStep, sizedStep, type Step, step } from "../step.ts";
-import { catchUp, verifyGet } from "../verify.ts";
+import { catchUp, verifyGet, verifyGets } from "../verify.ts";
 import type { Watches } from "../watches.ts";
 import { externalWrite, externalWriteAll, isShared, verifyAllHandles } from "./other-clients.ts";
 import { settleWrite } from "./outcome.ts";
@@ -153,7 +153,7 @@ export function compactWhileDisconnected({
       );
     await waitForReconnect(scenario);
     scenario.record("read what the other client wrote before the compaction");
-    for (const ref of refs) await verifyGet(scenario, ref, scenario.bodies.fullestFormat(ref.kind));
+    await verifyGets(scenario, refs);
     await settleAfterOutage(scenario);
   });
 }

@@ -13,7 +13,7 @@ import type { Scenario } from "../scenario.ts";
 import { formatShown } from "../shows-entry.ts";
 import { assertAmong, itemsOf, type Reading } from "../states.ts";
 import { sizedStep, type Step, step } from "../step.ts";
-import { verifyCounts, verifyGet, verifyList, verifySnapshot } from "../verify.ts";
+import { verifyCounts, verifyGet, verifyGets, verifyList, verifySnapshot } from "../verify.ts";
 import { enforcing } from "../../violations.ts";
 
 /** Lists a kind or takes a snapshot, and notes how consistent the result must be. */
@@ -276,7 +276,6 @@ export function compareListWithGet(): Step {
 export function getEverything(): Step {
   return step(async (scenario, random) => {
     scenario.record("get every resource that was ever written");
-    for (const ref of random.some([...new Set(scenario.model.log)], Infinity).map(refOf))
-      await verifyGet(scenario, ref, scenario.bodies.fullestFormat(ref.kind));
+    await verifyGets(scenario, random.some([...new Set(scenario.model.log)], Infinity).map(refOf));
   });
 }

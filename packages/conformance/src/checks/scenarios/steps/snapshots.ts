@@ -23,7 +23,7 @@ import { describeReference } from "../references.ts";
 import type { Scenario, TakenSnapshot } from "../scenario.ts";
 import { assertAmong, assertCrashImage } from "../states.ts";
 import { runStep, sizedStep, type Step, step } from "../step.ts";
-import { verifyGet, verifyList, verifySnapshot, verifyState } from "../verify.ts";
+import { verifyGets, verifyList, verifySnapshot, verifyState } from "../verify.ts";
 import { assertGetAgreesWithList, learnOutcome } from "./outcome.ts";
 import { readMany } from "./reads.ts";
 import { saveListCursors } from "./watches.ts";
@@ -208,8 +208,7 @@ export function interruptRestore({
     const [one, two] = [buildSnapshot(scenario, random, size), buildSnapshot(scenario, random, 2)];
     const what = `restore ${one.text}, and ${by === "abort" ? "abort it" : `restore ${two.text}`} while it is in flight`;
     scenario.record(what);
-    for (const ref of model.refs())
-      await verifyGet(scenario, ref, scenario.bodies.fullestFormat(ref.kind));
+    await verifyGets(scenario, model.refs());
     const controller = new AbortController();
     const answer = rejection(backend.restore(one.bytes, { signal: controller.signal }));
     for (let i = random.below(4); i >= 0; i--) await pause(random);

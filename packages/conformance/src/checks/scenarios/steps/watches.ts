@@ -238,6 +238,10 @@ export function fallBehindRepeatedly({
   });
 }
 
+/** After this many writes in sequence, a long history grows in groups, which share requests. */
+const singleWrites = 140;
+const groupSize = 16;
+
 /**
  * Resumes from increasingly old cursors, and bisects for the oldest one that the store can resume
  * without a reset.
@@ -254,14 +258,15 @@ export function resumeFromOldCursors({ writes = 1 }: { readonly writes?: number 
     );
     const savedCursors: SavedCursor[] = [];
     const isReset = async (index: number, limit?: number): Promise<boolean> => {
-      const since = {
-        ...(savedCursors[index] as SavedCursor),
-        text: `from ${savedCursors.length - index} changes ago`,
-      };
+      const saved = savedCursors[index] as SavedCursor;
+      const since = { ...saved, text: `from ${scenario.model.log.length - saved.at} changes ago` };
       return (await watches.resume(request, since, limit)).resets > 0;
     };
-    await scenario.write(scenario.change(random, { ...place, name: "early" }, 0));
-    while (savedCursors.length < size) {
+    const write = (name: string, deletes = 0.2): Promise<void> =>
+      scenario.write(scenario.change(random, { ...place, name }, deletes));
+    await write("early", 0);
+    let written = 0;
+    while (written < size) {
       const listing = backend.list(request.kind, request.namespace, request.format);
       savedCursors.push(
         watches.describeCursor(
@@ -270,9 +275,11 @@ export function resumeFromOldCursors({ writes = 1 }: { readonly writes?: number 
           "",
         ),
       );
-      const name = savedCursors.length === 1 ? "early" : `r-${savedCursors.length % 3}`;
-      await scenario.write(scenario.change(random, { ...place, name }, name === "early" ? 1 : 0.2));
-      if ([300, 1_100].includes(savedCursors.length) && (await isReset(0, 2 * size))) break;
+      const length = written < singleWrites ? 1 : Math.min(groupSize, size - written);
+      written += length;
+      if (written === 1) await write("early", 1);
+      else await Promise.all(Array.from({ length }, (_, i) => write(`r-${(written % 3) + i}`)));
+      if ([300, 1_100].includes(written) && (await isReset(0, 2 * size))) break;
     }
     await isReset(0);
     // The oldest cursor that resumes without a reset is between these two.
@@ -280,6 +287,11 @@ export function resumeFromOldCursors({ writes = 1 }: { readonly writes?: number 
     while (low < high) {
       const middle = (low + high) >> 1;
       [low, high] = (await isReset(middle, 2 * size)) ? [middle + 1, high] : [low, middle];
+    }
+    // The history may end inside a group, so single writes take that cursor over the edge.
+    for (let left = low < singleWrites ? 0 : groupSize; left > 0; left--) {
+      await write("r-0");
+      if (await isReset(low, 2 * size)) break;
     }
   });
 }
