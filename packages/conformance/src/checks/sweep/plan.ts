@@ -62,7 +62,11 @@ export function planTrials(options: PlanOptions): Trial[] {
     const some = random.some(faults, quickFaults);
     // To a call that only reads, a lost reply looks like a lost request.
     const reply: Disturbance = receivesData(call) ? { ...lostReply, arrives: "half" } : lostReply;
-    return [...atEachMessage([lostRequest, reply]), ...atOneMessage(some)];
+    const trials = [...atEachMessage([lostRequest, reply]), ...atOneMessage(some)];
+    // A refused reconnect is too common to leave to the seed.
+    return call === replace
+      ? [...trials, ...atEachMessage([{ ...lostReply, meanwhile: "outage" }])]
+      : trials;
   }
   const likely = atEachMessage(likeliest(call, size));
   if (extent === "full")

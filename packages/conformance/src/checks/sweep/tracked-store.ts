@@ -21,6 +21,7 @@ import { fail, rejection } from "../assertions.ts";
 import { Fixtures } from "../fixtures/fixtures.ts";
 import { wait } from "../scenarios/pause.ts";
 import { Random } from "../scenarios/random.ts";
+import { RecoveryAttempts } from "../stuck-handle.ts";
 import { Mirror } from "./mirror.ts";
 import { type OpenWrite, PossibleState, type Values } from "./possible-state.ts";
 
@@ -57,6 +58,8 @@ export class TrackedStore {
   readonly #follows: boolean;
   #reconnectMs = optionalReconnectMs;
   #witness: StoreBackend | undefined;
+  /** A new handle that takes the place of the first, to find out whether that one is stuck. */
+  #standIn: StoreBackend | undefined;
   #mirror: Mirror | undefined;
   #values = 0;
   #targets = 0;
@@ -74,7 +77,7 @@ export class TrackedStore {
   }
 
   get backend(): StoreBackend {
-    return this.instance.backend;
+    return this.#standIn ?? this.instance.backend;
   }
 
   /** Every name that was ever written. */
@@ -225,6 +228,7 @@ export class TrackedStore {
   async retry<T>(problem: string, call: () => Promise<T>): Promise<T> {
     let isOver = false;
     let lastError = "";
+    const attempts = new RecoveryAttempts();
     const repeat = async (): Promise<T> => {
       for (let pauseMs = 5; ; pauseMs = Math.min(2 * pauseMs, 250)) {
         try {
@@ -234,6 +238,7 @@ export class TrackedStore {
           if (backendErrorIn(error)?.code === "corrupt")
             fail(`${this.situation}; then the store is damaged: ${errorLine(error)}`, error);
           lastError = ` (${errorLine(error)})`;
+          attempts.rejected(error);
           await wait(pauseMs);
           if (isOver || this.lanes.isStopped) throw error;
         }
@@ -242,8 +247,20 @@ export class TrackedStore {
     try {
       const describe = (): string => `${this.situation}; ${problem}${lastError}`;
       return await withRecoveryTimeout(repeat(), describe, this.lanes);
-    } finally {
+    } catch (ending) {
       isOver = true;
+      if (this.#standIn !== undefined || !attempts.wereRefused(ending)) throw ending;
+      // The new handle needs the witness's share of the limit.
+      await this.within(Promise.allSettled([this.#witness?.close()]), "close did not settle");
+      throw await attempts.explain(
+        ending,
+        `${this.situation}; ${problem}`,
+        this.instance,
+        (fresh) => {
+          this.#standIn = fresh;
+          return call();
+        },
+      );
     }
   }
 

@@ -4,6 +4,7 @@ import { BackendError } from "@engenho/sdk";
 import { isOutage, rejection, violate } from "../../assertions.ts";
 import { feedOf } from "../../../stores/history/fault-judge.ts";
 import { retryUntilRecovered } from "../../outages.ts";
+import { RecoveryAttempts } from "../../stuck-handle.ts";
 import { restores } from "../../fixtures/snapshot-capabilities.ts";
 import { settleWithin } from "../../../stores/timing/deadline.ts";
 import { nextTurn } from "../../../stores/timing/next-turn.ts";
@@ -306,9 +307,18 @@ async function closeRejectedWatches(watches: Watches): Promise<void> {
 async function waitForReconnect(scenario: Scenario): Promise<void> {
   const { backend, bodies, population } = scenario;
   const [{ kind }] = population.places;
-  await retryUntilRecovered("the handle did not reconnect", () =>
-    backend.list(kind, undefined, bodies.fullestFormat(kind)),
-  );
+  const problem = "the handle did not reconnect";
+  const attempts = new RecoveryAttempts();
+  const list = (handle = backend): Promise<unknown> =>
+    handle.list(kind, undefined, bodies.fullestFormat(kind)).catch((error: unknown) => {
+      attempts.rejected(error);
+      throw error;
+    });
+  try {
+    await retryUntilRecovered(problem, list);
+  } catch (ending) {
+    throw await attempts.explain(ending, problem, scenario.instance, list);
+  }
   // If reads can lag, that list may have come from the cache of a handle that is still cut off.
   await catchUp(scenario, recoveryTimeoutMs());
   await closeRejectedWatches(scenario.watches);
