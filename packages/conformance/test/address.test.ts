@@ -4,7 +4,9 @@ import type { ChildProcess } from "node:child_process";
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { redactMessage } from "@engenho/sdk";
 import { afterEach, beforeEach, expect, test } from "vitest";
+import { shownAddress } from "../src/subject/shown-address.ts";
 import type { Report } from "../src/verdict/report.ts";
 import { type CommandRun, runCommand } from "./support/run-command.ts";
 
@@ -130,4 +132,29 @@ test("a directory is tested with the filesystem backend and left as it was", asy
   expect(stdout).toMatch(/ core +conformant +1 /);
   expect(status).toBe(0);
   expectNothingChanged();
+});
+
+test("the command that repeats a failure keeps a user name and a switch", async () => {
+  const address = `files://shop@localhost${root}/system/shop?bug=quotes-address&getServerKey=true`;
+  const args = [address, "--backend", backend, "--filter", "CORE-040"];
+  const { stdout } = await runCommand(args, { XDG_CACHE_HOME: root });
+  expect(stdout).toContain(`'${address}' --backend ${backend} --filter CORE-040`);
+});
+
+test("the value of a switch is not masked in messages", () => {
+  const address = "db://app:hunter2@host?getServerKey=true&auth=1";
+  expect(redactMessage("steps: true, seed 1, hunter2", address)).toBe("steps: true, seed 1, ***");
+});
+
+test.each([
+  ["db://hunter2@host", "db://HOST"],
+  ["db://hunter2@host", "db://[USER:PASSWORD@]HOST"],
+  ["db://hunter2AbCdEfGhIjKlMnOp@host", "db://user@host"],
+  ["db://app:hunter2@host", "db://user@host"],
+  ["db://app%3Ahunter2@host", "db://user@host"],
+  ["db://app@corp:hunter2@host", "db://user@host"],
+  ["db://app@host?useKey=true&token=hunter2", "db://user@host"],
+  ["db://app@host?useKey=true;pwd=hunter2", "db://user@host"],
+])("%s stays masked if the help says %s", (address, form) => {
+  expect(shownAddress(address, [[form, "a store"]])).not.toContain("hunter2");
 });

@@ -25,6 +25,11 @@ export function protectAddress(address: string): void {
   addresses.add(address);
 }
 
+/** Undoes {@link protectAddress}, for an address that has turned out to hold no secret. */
+export function revealAddress(address: string): void {
+  addresses.delete(address);
+}
+
 export function redact(text: string): string {
   return [...addresses].reduce((result, address) => redactMessage(result, address), text);
 }

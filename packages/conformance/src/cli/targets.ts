@@ -5,16 +5,17 @@
 
 import { existsSync, statSync } from "node:fs";
 import { extname, isAbsolute, join, relative } from "node:path";
-import { redactAddress } from "@engenho/sdk";
 import { hasScheme } from "@engenho/sdk/plugins";
 import { UsageError } from "@engenho/sdk/internal";
 import type { SubjectReport } from "../verdict/report.ts";
-import { addressSubject } from "../subject/address-subject.ts";
+import { addressSubject, labelOf } from "../subject/address-subject.ts";
 import { loadSubject } from "../subject/load-subject.ts";
 import { programSubject, redactWord } from "../subject/program/program-subject.ts";
+import { shownAddress } from "../subject/shown-address.ts";
 import type { Subject } from "../subject/subject.ts";
 import type { ProgramSource } from "../subject/subject-source.ts";
 import { editDistance } from "./edit-distance.ts";
+import { revealAddress } from "./secrets.ts";
 import { subcommands } from "./subcommands.ts";
 
 export interface Target {
@@ -32,7 +33,9 @@ export async function loadTargets(
   for (const text of texts) {
     if (isAddress(text)) {
       const subject = await addressSubject({ address: text, backends });
-      targets.push({ subject, label: { address: redactAddress(text) } });
+      const address = await labelOf({ address: text, backends });
+      if (address === text) revealAddress(text);
+      targets.push({ subject, label: { address } });
     } else {
       refuseClusterFile(text);
       refuseMistypedSubcommand(text);
@@ -45,7 +48,8 @@ export async function loadTargets(
 
 export async function loadProgramTarget(source: ProgramSource): Promise<Target> {
   const { exec, template } = source;
-  const address = template === undefined ? [] : ["--address", redactAddress(template)];
+  const address = template === undefined ? [] : ["--address", shownAddress(template)];
+  if (template !== undefined && address.includes(template)) revealAddress(template);
   return {
     subject: await programSubject(source),
     label: { program: ["--exec", exec.replaceAll(/\S+/g, redactWord), ...address] },

@@ -5,6 +5,7 @@ import { hasScheme, PluginRegistry, type ResolvedAddress } from "@engenho/sdk/pl
 import { CannotRunError } from "./cannot-run-error.ts";
 import { errorLine } from "./error-line.ts";
 import { scratchSubject } from "./plugin-subject.ts";
+import { shownAddress } from "./shown-address.ts";
 import type { Subject } from "./subject.ts";
 import { type AddressSource, rememberSource } from "./subject-source.ts";
 
@@ -28,6 +29,11 @@ export async function addressSubject(source: AddressSource): Promise<Subject> {
   };
   rememberSource(subject, source);
   return subject;
+}
+
+/** The address as output may show it, given what its plugin says about its form. */
+export async function labelOf(source: AddressSource): Promise<string> {
+  return shownAddress(source.address, (await resolveAddress(source)).plugin.help);
 }
 
 async function resolveAddress({

@@ -2,6 +2,9 @@
 
 const secretName = /pass|pwd|secret|token|key|auth|cred|sig/i;
 
+/** The value of a switch such as `getServerKey=true`. Masking it would garble every message. */
+const switchValue = /^(?:true|false|yes|no|on|off|0|1)$/i;
+
 /** What an access token has and a user name lacks: a long run of characters, or a UUID. */
 function isTokenLike(text: string): boolean {
   const hasRun = (separator: RegExp, length: number): boolean =>
@@ -59,7 +62,9 @@ function secretsOf(address: string, credentials: string): readonly string[] {
   const hasSecret = credentials.includes(":") || isTokenLike(credentials);
   const password = hasSecret ? credentials.slice(credentials.indexOf(":") + 1) : "";
   const values = address.split("&").map((part, index) => splitParameter(part, index)?.secret ?? "");
-  const secrets = [password, ...values].filter((secret) => secret !== "");
+  const secrets = [password, ...values.filter((value) => !switchValue.test(value))].filter(
+    (secret) => secret !== "",
+  );
   return secrets.flatMap((secret) => [secret, decodedOrSame(secret)]);
 }
 
