@@ -1,6 +1,6 @@
 /** What the command says while requirements run, and about failures and gaps at the end. */
 
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { createProgress } from "../src/cli/progress.ts";
 import { summaryLines } from "../src/cli/summary.ts";
 import { createTerminal } from "../src/cli/terminal.ts";
@@ -56,4 +56,17 @@ test("the status names what is still running", async () => {
 
 test("no overload explains an hour without a response", () => {
   expect(measureSlowness(3_600_000)).toBeUndefined();
+});
+
+test("a leak is one cause with its own advice, whichever requirements meet it", async () => {
+  const leak = (): void => {
+    const timer = setTimeout(() => {}, 8_000);
+    onTestFinished(() => clearTimeout(timer));
+  };
+  const suite = [requirement("CORE-027", leak), requirement("EXT-019", leak, { level: "SHOULD" })];
+  const report = { ...(await runSuite([fakeSubject()], suite)), command: "conformance" };
+  const text = summaryLines(report, { paint, reportPath: undefined }).join("\n");
+  expect(text.match(/leaked a timer/g)).toHaveLength(1);
+  expect(text).toContain("timeout option");
+  expect(text).not.toContain("explain");
 });

@@ -8,6 +8,7 @@ interface Attributed extends Error {
   violates?: string | undefined;
   /** The id of a requirement whose bug cannot be the cause. */
   rulesOut?: string | undefined;
+  isBinding?: boolean;
 }
 
 /** Sets the error's requirement, unless an inner assertion has. Returns the error. */
@@ -49,4 +50,19 @@ export function rulingOut(id: string | undefined, assertions: () => void): void 
 export function ruledOutBy(error: unknown): string | undefined {
   const chain: readonly Attributed[] = causeChain(error);
   return chain.find(({ rulesOut }) => rulesOut !== undefined)?.rulesOut;
+}
+
+/** Runs assertions of a SHOULD whose failure counts as that of a MUST if `isPromised` is true. */
+export function bindingIf(isPromised: boolean, assertions: () => void): void {
+  try {
+    assertions();
+  } catch (error) {
+    throw Object.assign(error as Error, { isBinding: isPromised });
+  }
+}
+
+/** Whether an error or one of its causes counts as the failure of a MUST. */
+export function isBinding(error: unknown): boolean {
+  const chain: readonly Attributed[] = causeChain(error);
+  return chain.some((each) => each.isBinding === true);
 }

@@ -1,7 +1,7 @@
 /** The text that ends a run: the failures with their commands, a table of counts, the verdict. */
 
 import { plural } from "../checks/scenarios/plural.ts";
-import { type FailureGroup, groupFailures, noHeadline } from "../report/failure-groups.ts";
+import { type FailureGroup, groupFailures, plainHeading } from "../report/failure-groups.ts";
 import { replayCommand, wholeCommand } from "../report/replay-command.ts";
 import { describeSize, smallRunName, untestedLines } from "../report/run-size.ts";
 import { shortTraceLines, traceLines } from "../report/trace-lines.ts";
@@ -41,6 +41,7 @@ export function summaryLines(report: Report, options: SummaryOptions): string[] 
     ...(verbose ? [] : untestedSummary(report, reportPath)),
     ...runLimits(report),
     ...failedShoulds(report),
+    ...report.subjects.flatMap(failoverWarning),
     "",
     verdict(report, paint) + (reportPath === undefined ? "" : ` Report: ${reportPath}`),
     ...(isSmall && wholeRun !== undefined
@@ -72,7 +73,8 @@ function detail(
   paint: Paint,
 ): string[] {
   const { explanation } = first;
-  const heading = explanation?.summary ?? (named === undefined ? noHeadline : headline(named));
+  const heading =
+    explanation?.summary ?? (named === undefined ? plainHeading(first) : headline(named));
   const isOwnHeading = explanation === undefined && named?.id === first.id;
   const lines = [
     `  ${paint.red("failed")} ${paint.bold(heading)}`,
@@ -255,6 +257,13 @@ function failedShoulds({ subjects }: Report): string[] {
     .flatMap(({ requirements }) => requirements)
     .filter(({ level, status }) => level === "SHOULD" && status === "failed");
   return failed.length === 0 ? [] : [`Failed, but only a SHOULD: ${someIds(failed)}`];
+}
+
+/** Without commit ids this is only a SHOULD, but the backend's users must know. */
+function failoverWarning({ name, requirements }: SubjectReport): string[] {
+  const result = requirements.find(({ id }) => id === "EXT-021");
+  if (result?.failureKind !== "assertion" || result.inSetUp === true) return [];
+  return [`${name} does not survive a failover that loses writes: restart its clients after one.`];
 }
 
 function verdict(report: Report, paint: Paint): string {

@@ -7,7 +7,7 @@ import type { RequirementReport, SelectedRequirement } from "../verdict/report.t
 
 /** Failures with one cause. */
 export interface FailureGroup {
-  /** The requirement that names the bug. Undefined if none does, as for a leak in every check. */
+  /** The requirement that names the bug. Undefined if none does, as for a leak. */
   readonly headline: SelectedRequirement | undefined;
   /** The failure that is easiest to read: an explained one, or that with the fewest calls. */
   readonly first: RequirementReport;
@@ -18,13 +18,20 @@ export interface FailureGroup {
 const fewChecks = 3;
 
 /** The heading of a group without a headline. */
-export const noHeadline: string = "The backend failed in a call that many checks make";
+export function plainHeading({ failureKind }: RequirementReport): string {
+  return failureKind === "leak"
+    ? "The backend left something open after close()"
+    : "The backend failed in a call that many checks make";
+}
 
 /** Groups the failed results. Those that affect the verdict come first, then the clearest. */
 export function groupFailures(results: readonly RequirementReport[]): FailureGroup[] {
   const failed = results.filter(({ status }) => status === "failed").toSorted(clearestFirst);
-  // A failure that affects the verdict is never filed with one that does not.
-  const groups = Map.groupBy(failed, (each) => `${decides(each)} ${rootCauseOf(each, failed)}`);
+  // Only a leak, which is about no requirement, joins failures that affect the verdict with others.
+  const groups = Map.groupBy(
+    failed,
+    (each) => `${each.failureKind === "leak" || decides(each)} ${rootCauseOf(each, failed)}`,
+  );
   return ledByExplanations([...groups.values()].map((each) => groupOf(each, failed, results)));
 }
 
@@ -89,6 +96,7 @@ function groupOf(
     first,
     others: members.filter((each) => each !== first),
   });
+  if (clearest.failureKind === "leak") return ledBy(clearest);
   if (isSideEffect(clearest))
     return ledBy(clearest, members.length <= fewChecks ? clearest : undefined);
   const roots = members.filter((each) => rootOf(each, failed) === each);
@@ -119,7 +127,7 @@ function lengthOf({ callCount, story }: RequirementReport): number {
   return callCount ?? story?.length ?? 0;
 }
 
-/** Whether the failure is unrelated to its requirement's sentence, as a leaked timer is. */
+/** Whether the failure is unrelated to its requirement's sentence, as an uncaught error is. */
 function isSideEffect({ failureKind }: RequirementReport): boolean {
-  return failureKind === "leak" || failureKind === "stray" || failureKind === "close";
+  return failureKind === "stray" || failureKind === "close";
 }

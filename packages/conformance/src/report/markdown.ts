@@ -2,7 +2,7 @@
 
 import { outcomeOf } from "../verdict/outcome.ts";
 import type { Report, SubjectReport } from "../verdict/report.ts";
-import { type FailureGroup, groupFailures, noHeadline } from "./failure-groups.ts";
+import { type FailureGroup, groupFailures, plainHeading } from "./failure-groups.ts";
 import { pieces } from "./prose.ts";
 import { replayCommand } from "./replay-command.ts";
 import { describeSize, untestedLines } from "./run-size.ts";
@@ -99,7 +99,7 @@ function finding(
   const mark = provisional === true ? ", provisional" : "";
   const heading =
     headline && `${code(headline.id)} ${headline.level}${mark}: ${prose(headline.title)}`;
-  const head = `- **${outcomeWords[outcomeOf(requirement)]}** ${explanation ? code(explanation.summary.replaceAll("`", "")) : (heading ?? noHeadline)}`;
+  const head = `- **${outcomeWords[outcomeOf(requirement)]}** ${explanation ? code(explanation.summary.replaceAll("`", "")) : (heading ?? plainHeading(requirement))}`;
   // A trailing backslash is a hard line break.
   return [head, ...notes].join("\\\n  ");
 }

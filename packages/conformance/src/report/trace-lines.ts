@@ -8,6 +8,9 @@ const manySteps = 30;
 const passedAloneRemark =
   "(passed when repeated alone: the likely cause is a race, or interference between stores, such as a key, channel or lock without the store's name)";
 
+const leakRemark =
+  "(close() must end every timer, socket and file, also after a broken connection; a timer in a library usually comes from its timeout option, so replace that with a timer that you clear)";
+
 /** The steps and calls of a failure, and the result of repeating it. */
 export function traceLines(result: RequirementReport): string[] {
   return [...remarkLines(result), ...stepLines(result)];
@@ -24,9 +27,10 @@ export function explanationLines({ explanation }: RequirementReport): string[] {
   return [explanation.summary, ...explanation.lines.map((line) => `  ${line}`)];
 }
 
-function remarkLines({ passedAlone, remarks = [] }: RequirementReport): string[] {
+function remarkLines({ failureKind, passedAlone, remarks = [] }: RequirementReport): string[] {
   return [
     ...(passedAlone === true ? [passedAloneRemark] : []),
+    ...(failureKind === "leak" ? [leakRemark] : []),
     ...remarks.map((each) => `(${each})`),
   ];
 }

@@ -4,7 +4,7 @@ import { AssertionError } from "node:assert";
 import { BackendError } from "@engenho/sdk";
 import { originOf, violationOf } from "../checks/failure-cause.ts";
 import { ScenarioError } from "../checks/scenarios/scenario-error.ts";
-import { ruledOutBy } from "../checks/violations.ts";
+import { isBinding, ruledOutBy } from "../checks/violations.ts";
 import type { Requirement } from "../requirements/requirement.ts";
 import type { HistoryPosition } from "../stores/history/call-history.ts";
 import { lowFileLimit } from "../stores/leaks/open-files.ts";
@@ -48,6 +48,7 @@ export function errorFinding(
   return {
     ...symptomOf(error),
     message,
+    ...(isBinding(error) && { level: "MUST" }),
     shrinksTo: scenario?.otherErrors.map((each) => ({
       ...symptomOf(each),
       failureKind: "assertion",

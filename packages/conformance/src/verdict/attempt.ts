@@ -13,6 +13,8 @@ export interface Symptom extends Pick<
 /** One thing that went wrong. */
 export interface Problem extends Symptom {
   readonly message: string;
+  /** Replaces the level of a SHOULD that the backend has promised to meet. */
+  readonly level?: "MUST";
   /** How shorter forms of its scenario failed, where that differs. */
   readonly shrinksTo?: readonly Symptom[] | undefined;
   /** What, other than the backend, explains it. Only a time limit or EMFILE can have one. */

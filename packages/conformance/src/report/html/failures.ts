@@ -1,6 +1,6 @@
 /** The first sections of the page: what failed, and what was not tested. */
 
-import { type FailureGroup, groupFailures, noHeadline } from "../failure-groups.ts";
+import { type FailureGroup, groupFailures, plainHeading } from "../failure-groups.ts";
 import { type Markup, markup } from "../markup.ts";
 import { replayCommand } from "../replay-command.ts";
 import type { Report, RequirementReport, SubjectReport } from "../../verdict/report.ts";
@@ -58,7 +58,7 @@ function failureItem(report: Report, { subject, group, anchor }: Cause): Markup 
     headline &&
     markup`${isListed ? link(headline.id) : `${headline.id} `}${headline.level} ${sentence(headline.title)}`;
   const parts = [
-    markup`<p><b class="failed"><bdi>${subject.name}</bdi></b> ${explained(first) ?? heading ?? noHeadline}</p>`,
+    markup`<p><b class="failed"><bdi>${subject.name}</bdi></b> ${explained(first) ?? heading ?? plainHeading(first)}</p>`,
     trace(first.explanation?.lines ?? []),
     headline?.id === first.id && first.explanation === undefined
       ? undefined

@@ -6,8 +6,9 @@ import { applyNamed } from "../../checks/fixtures/apply-manifests.ts";
 import { fixturesOf } from "../../checks/fixtures/fixtures.ts";
 import { throughRelay } from "../../checks/scenarios/index.ts";
 import { wait } from "../../checks/scenarios/pause.ts";
+import { bindingIf } from "../../checks/violations.ts";
 import type { Context, Store } from "../../stores/context.ts";
-import { noteProgress } from "../../stores/leaks/requirement-scope.ts";
+import { currentScope, noteProgress } from "../../stores/leaks/requirement-scope.ts";
 import { formatDuration, settleWithin, timedOut } from "../../stores/timing/deadline.ts";
 import {
   hitLimit,
@@ -41,7 +42,7 @@ export const rollbackRequirements: readonly Requirement[] = [
   externalShould({
     id: "EXT-021",
     title:
-      "A handle also notices a rollback if other clients' writes have taken the system past the handle's position before it reconnects.",
+      "A handle also notices a rollback if other clients' writes have taken the system past the handle's position before it reconnects. For a driver that returns commit ids, showing the lost writes fails like a MUST.",
     why: "After a failover to a replica that lagged, new writes reuse the lost positions within moments.",
     fix: "Give each record of the log a random id. With `withPolling`, return `commitId` and `previousCommitId`. In `changes`, yield a gap with `isOtherHistory` if the record at `from` is not the one that you yielded.",
     appliesTo: canRollBack,
@@ -69,6 +70,7 @@ async function rollbacksAreNoticed(context: Context, writes: Writes): Promise<vo
   const image = await store.left("crash");
   await backend.delete(fixturesOf(backend).ref("kept-2"));
   for (let i = 0; i < writes.lost; i++) await applyNamed(backend, `lost-${i}`);
+  const hasIds = hasReturnedCommitIds();
 
   const laterNames = Array.from({ length: writes.later }, (_, i) => `later-${i}`);
   const expected = [keptNames, ...laterNames].join(", ");
@@ -94,8 +96,10 @@ async function rollbacksAreNoticed(context: Context, writes: Writes): Promise<vo
     if (shown === expected || backend.diagnostics().state === "failed") return;
     const isMixed = shown.includes("lost-0") && shown.includes("later-");
     if (isMixed && backend.capabilities.reads === "linearizable")
-      fail(
-        `after a rollback and new writes, a list mixes the lost state with the new one: ${shown}`,
+      bindingIf(hasIds, () =>
+        fail(
+          `after a rollback and new writes, a list mixes the lost state with the new one: ${shown}`,
+        ),
       );
     noteProgress();
     const elapsedMs = performance.now() - start;
@@ -106,11 +110,20 @@ async function rollbacksAreNoticed(context: Context, writes: Writes): Promise<vo
     if (!reachesSystem && elapsedMs > 2 * resultTimeoutMs())
       context.notApplicable("after the rollback, the first handle no longer reaches the system");
     if (reachesSystem && elapsedMs > limitMs)
-      hitLimit(
-        `${formatDuration(limitMs)} after the system went back to a state with only ${expected}, a list gives ${shown.slice(0, 120)}`,
-        limitMs,
+      bindingIf(hasIds && shown.includes("lost-0"), () =>
+        hitLimit(
+          `${formatDuration(limitMs)} after the system went back to a state with only ${expected}, a list gives ${shown.slice(0, 120)}`,
+          limitMs,
+        ),
       );
   }
+}
+
+/** Looks at the store that was used last. Commit ids exist only to reveal a rollback. */
+function hasReturnedCommitIds(): boolean {
+  const calls = currentScope()?.history?.position.store?.driverCalls.calls ?? [];
+  const replies = calls.flatMap(({ reply, events = [] }) => [reply, ...events]);
+  return replies.some((reply) => typeof reply?.commitId === "string");
 }
 
 /**
