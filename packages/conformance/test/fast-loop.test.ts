@@ -4,6 +4,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import type { BackendPlugin } from "@engenho/sdk";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { renderReport } from "../src/report/formats.ts";
 import { verdictOf } from "../src/report/wording.ts";
@@ -13,6 +14,7 @@ import { runSuite, runSuiteOn } from "../src/run/run-suite.ts";
 import { schedule } from "../src/run/schedule.ts";
 import type { CheckContext } from "../src/stores/check-context.ts";
 import { resolveSettings } from "../src/stores/check-settings.ts";
+import { pluginSubject } from "../src/subject/plugin-subject.ts";
 import { isConformant, type Report } from "../src/verdict/report.ts";
 import { fakeBackend, fakeSubject, requirement, runAll } from "./support/fake-backend.ts";
 import { runCommand } from "./support/run-command.ts";
@@ -140,3 +142,33 @@ test("--failed repeats the failures with their seed, until they pass", async () 
   expect(stderr).toContain("no failures are recorded");
   expect(status).toBe(2);
 });
+
+test.each([
+  [undefined, 16],
+  [6, 3],
+])(
+  "with the option %s, a plugin with 64 handles gets %i checks at once",
+  async (maxHandles, most) => {
+    const plugin: BackendPlugin = {
+      version: 1,
+      parse: (key) => ({ key, open: async () => fakeBackend() }),
+      testing: {
+        scratch: (address, name) => address + name,
+        destroy: async () => {},
+        maxHandles: 64,
+      },
+    };
+    const isFull = Promise.withResolvers<void>();
+    const counts: number[] = [];
+    let running = 0;
+    const check = async (): Promise<void> => {
+      counts.push(++running);
+      if (running === most) setTimeout(isFull.resolve, 50);
+      await isFull.promise;
+      running--;
+    };
+    const suite = Array.from({ length: 20 }, (_, index) => requirement(`T-${index}`, check));
+    await runAll(suite, await pluginSubject(plugin, "fake:"), { maxHandles });
+    expect(Math.max(...counts)).toBe(most);
+  },
+);

@@ -92,10 +92,10 @@ Selecting:
 Limits:
   --workers N|auto      run checks in N processes, each of which imports the subject
                         (default: 1 for modules, otherwise auto)
-  --concurrency N       run up to N checks at once (default: 8, shared among the workers and
-                        rounded up, with at least 2 for each)
+  --concurrency N       run up to N checks at once (default: a quarter of --max-handles, from 8
+                        to 32, and at least 2 for each worker)
   --max-handles N       the most open handles and running hooks at once, over all workers
-                        (default: ${defaultMaxHandles}; at least ${leastMaxHandles})
+                        (default: the plugin's maxHandles, or ${defaultMaxHandles}; at least ${leastMaxHandles})
   --timeout S           seconds that a check may go without progress (default: 30; 60 at full size);
                         one result, such as a watch event, gets a sixth of that, and at least 5
 

@@ -8,9 +8,10 @@ import {
 } from "../report/replay-command.ts";
 import { makeReportDirectory, writeReports } from "../report/write-reports.ts";
 import { requirements } from "../requirements/index.ts";
+import { concurrencyFor } from "../run/admission.ts";
 import { inProcessExecutor } from "../run/executor.ts";
 import { kitVersion } from "../run/kit-version.ts";
-import { defaultConcurrency, type RunOptions, runSuiteOn } from "../run/run-suite.ts";
+import { type RunOptions, runSuiteOn } from "../run/run-suite.ts";
 import { selectRequirements } from "../run/select-requirements.ts";
 import { WorkerPool } from "../run/workers/worker-pool.ts";
 import { type CheckSettings, resolveSettings } from "../stores/check-settings.ts";
@@ -121,7 +122,8 @@ async function runTargets(
 ): Promise<Report> {
   const subjects = targets.map(({ subject }) => subject);
   if (workers === 1) {
-    const executor = inProcessExecutor(settings, options.concurrency ?? defaultConcurrency);
+    const concurrency = options.concurrency ?? concurrencyFor(subjects, settings.maxHandles);
+    const executor = inProcessExecutor(settings, concurrency);
     const splitting = { ...executor, splitsScenarios: true };
     return await runSuiteOn(progress.follow(splitting), subjects, requirements, options);
   }

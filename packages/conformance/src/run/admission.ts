@@ -14,6 +14,10 @@ export const defaultMaxHandles: number = 16;
 /** What the largest check that cannot work with fewer needs. */
 export const leastMaxHandles: number = 6;
 
+/** More checks than this would only wait for the CPU, and use up their time limits. */
+const mostChecks = 32;
+const leastChecks = 8;
+
 /** A share of the run's capacity. */
 interface Share {
   readonly checks: number;
@@ -21,13 +25,22 @@ interface Share {
 }
 
 /** The limit for a subject, given the `maxHandles` option. */
-export function handleLimit({ steps }: Subject, maxHandles: number | undefined): number {
+export function handleLimit(subject: Subject, option: number | undefined): number {
+  const maxHandles = option ?? subject.maxHandles;
   // A subject with `steps` has local files, and its crash images cannot be postponed.
-  if (maxHandles === undefined) return steps === true ? Infinity : defaultMaxHandles;
+  if (maxHandles === undefined) return subject.steps === true ? Infinity : defaultMaxHandles;
   if (maxHandles >= leastMaxHandles) return maxHandles;
   throw new CannotRunError(
     `a limit of ${maxHandles} handles is too low for some checks: allow at least ${leastMaxHandles}`,
   );
+}
+
+/** How many checks run at once by default. The long ones need about four handles each. */
+export function concurrencyFor(subjects: readonly Subject[], option: number | undefined): number {
+  const handles = Math.min(
+    ...subjects.map((each) => option ?? each.maxHandles ?? defaultMaxHandles),
+  );
+  return Math.min(mostChecks, Math.max(leastChecks, Math.floor(handles / 4)));
 }
 
 /** How many handles a requirement's check may have at once under this limit. */

@@ -8,6 +8,7 @@ import { CannotRunError } from "../subject/cannot-run-error.ts";
 import { refuseSameNames } from "../subject/refuse-same-names.ts";
 import type { Subject } from "../subject/subject.ts";
 import type { Report, SubjectReport } from "../verdict/report.ts";
+import { concurrencyFor } from "./admission.ts";
 import { describeRequirement } from "./describe-requirement.ts";
 import { currentEnvironment } from "./environment.ts";
 import { type Executor, inProcessExecutor } from "./executor.ts";
@@ -19,7 +20,7 @@ import { type Selection, selectRequirements } from "./select-requirements.ts";
 
 /** The options of {@link runSuite}. All have defaults. */
 export interface RunOptions extends Selection, CheckOptions {
-  /** The number of requirements checked at once. Default: 8. */
+  /** The number of requirements checked at once. Default: a quarter of `maxHandles`, 8 to 32. */
   readonly concurrency?: number | undefined;
   /** Receives progress events. */
   readonly observe?: ((event: RunEvent) => void) | undefined;
@@ -35,8 +36,6 @@ export interface RunOptions extends Selection, CheckOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
-export const defaultConcurrency: number = 8;
-
 /**
  * Checks each subject against the selected requirements that apply to it. Failures go into the
  * report. Rejects with a CannotRunError if a subject does not open or no requirement applies.
@@ -50,7 +49,7 @@ export async function runSuite(
   suite: readonly Requirement[],
   options: RunOptions = {},
 ): Promise<Report> {
-  const concurrency = options.concurrency ?? defaultConcurrency;
+  const concurrency = options.concurrency ?? concurrencyFor(subjects, options.maxHandles);
   const executor = inProcessExecutor(resolveSettings(options), concurrency);
   return await runSuiteOn(executor, subjects, suite, options);
 }

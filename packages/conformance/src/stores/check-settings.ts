@@ -67,8 +67,8 @@ export interface CheckOptions {
   /** Replay one scenario. Pass the `life` field of a failed requirement's report. */
   readonly life?: string | undefined;
   /**
-   * The most open handles and running hooks at once, over all checks. At least 6. Default: 16, or
-   * no limit for a subject with `steps`.
+   * The most open handles and running hooks at once, over all checks. At least 6. Default: the
+   * subject's `maxHandles`, or else 16, or no limit for a subject with `steps`.
    */
   readonly maxHandles?: number | undefined;
 }

@@ -75,6 +75,7 @@ const memberKinds: Readonly<Record<keyof Subject, "function" | "value">> = {
   module: "value",
   manifest: "value",
   samples: "value",
+  maxHandles: "value",
   knownFailures: "value",
 };
 

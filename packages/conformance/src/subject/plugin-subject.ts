@@ -121,6 +121,7 @@ export async function scratchSubject(target: PluginTarget): Promise<Subject> {
     ...(testing.compact !== undefined && { compact }),
     ...(testing.restart !== undefined && { restart }),
     ...(testing.truncate !== undefined && { damage: { truncate } }),
+    ...(testing.maxHandles !== undefined && { maxHandles: testing.maxHandles }),
     ...(testing.manifest !== undefined && { manifest: testing.manifest }),
     cleanup: async (context) => await testing.destroy((await scratchOf(context)).address),
   };

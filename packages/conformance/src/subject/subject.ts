@@ -195,6 +195,11 @@ export interface Subject {
    */
   readonly samples?: readonly Sample[];
   /**
+   * How many open handles and running hooks the system can take at once, at least 6. More of them
+   * shorten a run on a distant server. `--max-handles` overrides it. Default: 16.
+   */
+  readonly maxHandles?: number;
+  /**
    * Maps the ids of requirements that are known to fail to the reason. A known failure makes its
    * profile `partial`. A listed requirement that passes is reported as a failure.
    */

@@ -56,6 +56,7 @@ export function wrapSubject(
     ...(steps && { steps }),
     ...(damage && { damage }),
     ...(manifest && { manifest }),
+    ...(subject.maxHandles !== undefined && { maxHandles: subject.maxHandles }),
     ...(samples && { samples }),
     ...(knownFailures && { knownFailures }),
   };

@@ -140,6 +140,11 @@ export interface PluginTesting {
    */
   truncate?(address: string, ref: ResourceRef): Promise<void>;
   /**
+   * How many open handles and running hooks the system can take at once, at least 6. More of them
+   * shorten a run on a distant server. `--max-handles` overrides it. Default: 16.
+   */
+  readonly maxHandles?: number;
+  /**
    * Manifests for a system that validates them, and would refuse the ones that the suite makes up.
    */
   readonly manifest?: {

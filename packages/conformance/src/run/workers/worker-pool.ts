@@ -12,7 +12,7 @@ import type { Subject } from "../../subject/subject.ts";
 import { type Attempt, stoppedAttempt } from "../../verdict/attempt.ts";
 import type { Executor } from "../executor.ts";
 import type { PreparedSubject } from "../prepare/prepare-subject.ts";
-import { defaultConcurrency } from "../run-suite.ts";
+import { concurrencyFor } from "../admission.ts";
 import type { Task } from "../schedule.ts";
 import type { FromWorker, ToWorker } from "./messages.ts";
 
@@ -54,8 +54,8 @@ export class WorkerPool implements Executor {
   ) {
     this.processes = processes;
     // Keep the total near that of one process, so that a server sees a similar load.
-    this.concurrency =
-      concurrency ?? processes * Math.max(2, Math.ceil(defaultConcurrency / processes));
+    const total = concurrencyFor(subjects, settings.maxHandles);
+    this.concurrency = concurrency ?? processes * Math.max(2, Math.ceil(total / processes));
     this.#names = subjects.map(({ name }) => name);
     this.settings = settings;
     const sources = subjects.map((subject) => loadedFrom(subject) as SubjectSource);
