@@ -33,7 +33,7 @@ import { RecordedDisk } from "./test/recorded-disk.ts";
  */
 const disks = new Map<string, RecordedDisk>();
 
-/** Directories that hold crash images. There are too many to start worker threads for each. */
+/** Directories of crash images and altered stores: too many to start worker threads for each. */
 const copies = new Set<string>();
 
 /** Directories whose stores get an injected fsync failure. */
@@ -63,16 +63,19 @@ function fsSubject(name: string, options: Options): Subject {
     },
     async reopen(context) {
       failing.delete(context.directory);
+      // Once a recording has missed a change, discard it, even if the files match it again later.
+      if (disks.get(context.directory)?.isWhole() === false) {
+        disks.delete(context.directory);
+        copies.add(context.directory);
+      }
       if (copies.has(context.directory))
         return await openObserved(context, options, directOperations);
-      // Once a recording has missed a change, discard it, even if the files match it again later.
-      if (disks.get(context.directory)?.isWhole() === false) disks.delete(context.directory);
       const disk = disks.get(context.directory);
+      if (disk !== undefined) return await openObserved(context, options, disk.operations);
       // A child process in a kill test has no recording, so it opens the store through the public
-      // API.
-      return disk !== undefined
-        ? await openObserved(context, options, disk.operations)
-        : await createFsBackend({ root: rootOf(context), ...options });
+      // API. Once is enough, because the tests of its files put many images into one directory.
+      copies.add(context.directory);
+      return await createFsBackend({ root: rootOf(context), ...options });
     },
     openExisting: (context) =>
       plugin

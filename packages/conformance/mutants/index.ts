@@ -26,6 +26,7 @@ import { sizeLimitMutants } from "./cross-profile/size-limits.ts";
 import { corruptionMutants } from "./durability/corruption.ts";
 import { crashMutants } from "./durability/crashes.ts";
 import { diskMutants } from "./durability/disk.ts";
+import { fileMutants } from "./durability/files.ts";
 import { durabilityMutants } from "./durability/persistence.ts";
 import { writeAheadLogMutants } from "./durability/write-ahead-log.ts";
 import { externalEdgeCaseMutants } from "./external/edge-cases.ts";
@@ -52,6 +53,9 @@ export {
 export type { Mutant, Reached } from "./mutant.ts";
 export { outsideMutants } from "./outside/index.ts";
 export { soundSubjects } from "./subjects/correct-subjects.ts";
+// The build puts all mutants into this file, so it is the `module` of those on real files.
+// oxlint-disable-next-line import/no-default-export
+export { default } from "./subjects/log-file.ts";
 
 /** All mutants. Any release may add, change or remove some. */
 export const mutants: readonly Mutant[] = [
@@ -71,6 +75,7 @@ export const mutants: readonly Mutant[] = [
   ...durabilityMutants,
   ...crashMutants,
   ...diskMutants,
+  ...fileMutants,
   ...writeAheadLogMutants,
   ...corruptionMutants,
   ...watchEventMutants,

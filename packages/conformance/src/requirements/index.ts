@@ -25,6 +25,7 @@ import { sharingRequirements } from "./core/sharing.ts";
 import { stateRequirements } from "./core/states.ts";
 import { compactionRequirements } from "./durability/compaction.ts";
 import { corruptionRequirements } from "./durability/corruption.ts";
+import { fileRequirements } from "./durability/files/index.ts";
 import { durabilityKilledRequirements } from "./durability/killed.ts";
 import { recoveryRequirements } from "./durability/recovery.ts";
 import { durabilitySequenceRequirements } from "./durability/sequences.ts";
@@ -70,6 +71,7 @@ export const requirements: readonly Requirement[] = [
   ...concurrencyHistoryRequirements,
   ...durabilityKilledRequirements,
   ...durabilitySequenceRequirements,
+  ...fileRequirements,
   ...recoveryRequirements,
   ...corruptionRequirements,
   ...externalWriteRequirements,

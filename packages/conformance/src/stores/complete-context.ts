@@ -17,7 +17,8 @@ export function completeContext(given: CheckContext): Context {
   const completeStore = (store: Instance): Store => {
     if ("abandon" in store) return store as Store;
     const left: Store["left"] = (by, onStep) => store.left(by, onStep).then(completeStore);
-    return extend<Store>(store, { ...hooks, abandon: async () => {} }, { left });
+    const files = { place: missing, replaceFiles: missing, inChildProcess: missing };
+    return extend<Store>(store, { ...hooks, ...files, abandon: async () => {} }, { left });
   };
   const defaults = {
     ...hooks,

@@ -1,13 +1,22 @@
 /** What the suite's own checks get: a `CheckContext` in which no member is missing. */
 
+import type { StorePlace } from "../subject/store-place.ts";
 import type { CheckContext, Instance, StepListener } from "./check-context.ts";
 import type { RunSize } from "./check-settings.ts";
+import type { Image } from "./files/image.ts";
+import type { StoreProcess } from "./files/store-process.ts";
 
 /** One open store. */
 export interface Store extends Required<Instance> {
   left(by: "crash" | "cutPower", onStep?: StepListener): Promise<Store>;
   /** Gives up the store of a failed case, and its crash images. It neither rejects nor hangs. */
   abandon(): Promise<void>;
+  /** Where the store's files are, if it has any. */
+  place(): StorePlace;
+  /** Closes the handle, and replaces the store's files. The description is for the trace. */
+  replaceFiles(image: Image, description: string): Promise<void>;
+  /** Closes the handle, and lets another process use the store until the action ends. */
+  inChildProcess<T>(action: (child: StoreProcess) => Promise<T>): Promise<T>;
 }
 
 export interface Context extends Required<CheckContext> {

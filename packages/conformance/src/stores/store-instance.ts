@@ -6,11 +6,14 @@ import { BackendError, type ResourceRef, type StoreBackend } from "@engenho/sdk"
 import { CannotRunError } from "../subject/cannot-run-error.ts";
 import { isCopyError } from "../subject/copy-error.ts";
 import { errorLine } from "../subject/error-line.ts";
+import { placeOf, type StorePlace } from "../subject/store-place.ts";
 import { sourceOf } from "../subject/subject-source.ts";
 import type { Damage, OutsideWriter, StoreContext, Subject } from "../subject/subject.ts";
 import type { Instance, Killed, StepListener } from "./check-context.ts";
 import type { Store } from "./context.ts";
+import { type Image, writeImage } from "./files/image.ts";
 import { withRepeatedCopies } from "./files/repeated-copies.ts";
+import { StoreProcess } from "./files/store-process.ts";
 import type { StoreHistory } from "./history/call-history.ts";
 import { killProcess } from "./kill/kill-process.ts";
 import { runScript, type Script } from "./kill/script.ts";
@@ -67,6 +70,7 @@ export class StoreInstance implements Store {
   readonly #context: StoreContext;
   readonly #history: StoreHistory;
   #backend: StoreBackend | undefined;
+  #closed: StoreBackend | undefined;
   #relay: Relay | undefined;
   /** Additional handles opened by `openAgain`. */
   readonly #others: StoreBackend[] = [];
@@ -171,6 +175,37 @@ export class StoreInstance implements Store {
     return { acknowledged, open: () => this.reopen().then(() => this) };
   }
 
+  place(): StorePlace {
+    return placeOf(this.#owner.subject, this.#context);
+  }
+
+  async replaceFiles(image: Image, description: string): Promise<void> {
+    await this.#closeOnce();
+    await this.#owner.whileOpen(async (signal) => {
+      // Files that are written after the store's cleanup would stay.
+      signal.throwIfAborted();
+      this.#history.hook("damage.replaceFiles", [description], () =>
+        writeImage(this.place(), image),
+      );
+    });
+  }
+
+  async inChildProcess<T>(action: (child: StoreProcess) => Promise<T>): Promise<T> {
+    const source = sourceOf(this.#owner.subject);
+    if (source === undefined) throw new SkipSignal("the subject has no module");
+    await this.#closeOnce();
+    this.#history.hook("useInChildProcess", [], () => {});
+    const { directory, seed } = this.#context;
+    return await this.#owner.whileOpen(async (signal) => {
+      const child = new StoreProcess({ source, directory, seed, place: this.place() }, signal);
+      try {
+        return await action(child);
+      } finally {
+        await child.stop();
+      }
+    });
+  }
+
   async fail(): Promise<void> {
     const { subject } = this.#owner;
     if (subject.fail === undefined) throw new SkipSignal("the subject has no fail()");
@@ -263,6 +298,12 @@ export class StoreInstance implements Store {
     const images = [...this.#images].map((image) => image.abandon());
     const own = this.#owner.keep ? this.#closeHandles() : this.discard();
     await settleWithin(Promise.allSettled([own, ...images]), abandonMs);
+  }
+
+  /** Further calls of `close` would only fill the trace. */
+  async #closeOnce(): Promise<void> {
+    if (this.#closed !== this.backend) await this.backend.close();
+    this.#closed = this.backend;
   }
 
   async #closeHandles(): Promise<void> {

@@ -11,6 +11,7 @@ import type {
 import { CannotRunError } from "./cannot-run-error.ts";
 import { CopyError } from "./copy-error.ts";
 import { storeName } from "./store-name.ts";
+import { directoryIn, type PlacedSubject, scratchDirectory } from "./store-place.ts";
 import type { Damage, StoreContext, Subject } from "./subject.ts";
 
 /** Members of a subject that replace or extend those that a plugin provides. */
@@ -60,7 +61,7 @@ export async function pluginSubject(
 }
 
 /** The store at the address itself is never opened, copied to or destroyed. */
-export async function scratchSubject(target: PluginTarget): Promise<Subject> {
+export async function scratchSubject(target: PluginTarget): Promise<PlacedSubject> {
   const { scheme, address, testing } = target;
   if (typeof testing?.scratch !== "function" || typeof testing.destroy !== "function") {
     throw new CannotRunError(
@@ -105,7 +106,7 @@ export async function scratchSubject(target: PluginTarget): Promise<Subject> {
   const truncate = async (context: StoreContext, ref: ResourceRef): Promise<void> =>
     await testing.truncate?.((await scratchOf(context)).address, ref);
 
-  const { location: one } = await scratchNamed("conformance-one");
+  const { location: one, address: oneAddress } = await scratchNamed("conformance-one");
   const { location: other } = await scratchNamed("conformance-other");
   // A `scratch` that ignores its name would make the suite fill and destroy one fixed store.
   if (one.key === other.key && one.private !== true) {
@@ -113,6 +114,8 @@ export async function scratchSubject(target: PluginTarget): Promise<Subject> {
   }
   return {
     name: scheme,
+    [scratchDirectory]:
+      directoryIn(one.key, "conformance-one") ?? directoryIn(oneAddress, "conformance-one"),
     open,
     reopen: open,
     ...(one.private !== true && { openExisting: (context) => openScratch(context, false) }),

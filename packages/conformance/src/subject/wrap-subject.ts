@@ -1,6 +1,7 @@
 /** Tests a wrapper, such as a cache or a proxy, by wrapping every backend that a subject opens. */
 
 import type { StoreBackend } from "@engenho/sdk";
+import { scratchDirectory } from "./store-place.ts";
 import type { Subject } from "./subject.ts";
 
 /** Wraps a backend, for example in a cache, a tracer, or a server with its client. */
@@ -53,6 +54,7 @@ export function wrapSubject(
     ...(compact && { compact: (context) => compact.call(subject, context) }),
     ...(cleanup && { cleanup: (context) => cleanup.call(subject, context) }),
     ...(endpoint && { endpoint }),
+    ...(scratchDirectory in subject && { [scratchDirectory]: subject[scratchDirectory] }),
     ...(steps && { steps }),
     ...(damage && { damage }),
     ...(manifest && { manifest }),

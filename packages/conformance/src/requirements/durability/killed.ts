@@ -33,7 +33,7 @@ export const durabilityKilledRequirements: readonly Requirement[] = [
   }),
 ];
 
-type OwnWrite = Exclude<Write, { readonly verb: "restore" }>;
+export type OwnWrite = Exclude<Write, { readonly verb: "restore" }>;
 
 const clients = 4;
 const writesEach = 12;
@@ -104,12 +104,14 @@ function scriptOf(
   writes: readonly (readonly OwnWrite[])[],
   end: Pick<Script, "acknowledged" | "turns">,
 ): Script {
+  return { clients: writes.map((each) => each.map((write) => callOf(backend, write))), ...end };
+}
+
+/** The write in a form that can be sent to a child process. */
+export function callOf(backend: StoreBackend, write: OwnWrite): ScriptCall {
   const fixtures = fixturesOf(backend);
-  const callOf = (write: OwnWrite): ScriptCall => {
-    const { verb, name } = write;
-    if (verb === "delete") return { verb, ref: fixtures.ref(name) };
-    const { format, body } = fixtures.manifest({ name, value: write.value });
-    return { verb, format, body };
-  };
-  return { clients: writes.map((each) => each.map(callOf)), ...end };
+  const { verb, name } = write;
+  if (verb === "delete") return { verb, ref: fixtures.ref(name) };
+  const { format, body } = fixtures.manifest({ name, value: write.value });
+  return { verb, format, body };
 }

@@ -83,7 +83,7 @@ export async function killProcess(
  * Starting Node and compiling the subject is the suite's work, so it must not use up the store's
  * timeout. Returns a function to call when the child has loaded the subject.
  */
-function countStartUpAsProgress(): () => void {
+export function countStartUpAsProgress(): () => void {
   let seconds = 0;
   const timer = setInterval(() => {
     if (++seconds <= maxStartUpSeconds) noteProgress();

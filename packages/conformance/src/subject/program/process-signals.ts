@@ -6,6 +6,8 @@
 import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 
+export const hasProcessGroups: boolean = process.platform !== "win32";
+
 /** A process in uninterruptible disk sleep can delay a signal. */
 const SIGNAL_TIMEOUT_MS = 20_000;
 
@@ -42,7 +44,8 @@ function signalAndWait(
   }
 }
 
-function send(group: number, signal: NodeJS.Signals): void {
+/** Does not wait for the signal to take effect. */
+export function send(group: number, signal: NodeJS.Signals): void {
   try {
     process.kill(-group, signal);
   } catch {

@@ -1,0 +1,63 @@
+/** Bugs in the handling of real files, which the suite finds without a `crash` or `damage` hook. */
+
+import type { Mutant } from "../mutant.ts";
+import { logFile } from "../subjects/log-file.ts";
+
+export const fileMutants: readonly Mutant[] = [
+  {
+    id: "file-rewrites-in-place-on-open",
+    title: "compacts its file in place when it opens",
+    breaks: ["DUR-026"],
+    says: /killed while the store opened, just after \S+ shrank from \d+ to 0 bytes: the store lacks/,
+    make: logFile("rewrites-in-place-on-open"),
+  },
+  {
+    id: "file-rewrites-in-place-on-recovery",
+    title: "compacts its file in place when it recovers from a crash",
+    breaks: ["DUR-026"],
+    says: /killed while the store recovered from an earlier kill, just after \S+ shrank from \d+ to 0 bytes: the store lacks/,
+    make: logFile("rewrites-in-place-on-recovery"),
+  },
+  {
+    id: "file-rewrites-in-place-on-write",
+    title: "compacts its file in place after many writes",
+    breaks: ["DUR-026"],
+    says: /killed during "apply .*", just after \S+ shrank from \d+ to 0 bytes: the store lacks/,
+    make: logFile("rewrites-in-place-on-write"),
+  },
+  {
+    id: "file-rewrites-in-place-on-idle",
+    title: "compacts its file in place when it is idle",
+    breaks: ["DUR-026"],
+    says: /killed while the store was idle, just after \S+ shrank from \d+ to 0 bytes: the store lacks/,
+    make: logFile("rewrites-in-place-on-idle"),
+  },
+  {
+    id: "file-rewrites-in-place-on-close",
+    title: "compacts its file in place when it closes",
+    breaks: ["DUR-026"],
+    says: /killed while the store closed, just after \S+ shrank from \d+ to 0 bytes: the store lacks/,
+    make: logFile("rewrites-in-place-on-close"),
+  },
+  {
+    id: "file-removes-before-rename",
+    title: "removes its file before it renames the new one into place",
+    breaks: ["DUR-026"],
+    says: /data.log was removed: the store lacks/,
+    make: logFile("removes-before-rename"),
+  },
+  {
+    id: "file-ignores-parse-error",
+    title: "starts empty if its file cannot be parsed",
+    breaks: ["DUR-027"],
+    says: /data.log had its middle byte garbled .* had 0 of/,
+    make: logFile("ignores-parse-error"),
+  },
+  {
+    id: "file-ignores-read-error",
+    title: "starts empty if its file cannot be read",
+    breaks: ["DUR-027"],
+    says: /data.log was made unreadable .* had 0 of/,
+    make: logFile("ignores-read-error"),
+  },
+];

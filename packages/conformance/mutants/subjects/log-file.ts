@@ -1,0 +1,125 @@
+/** A store in one real file: a log that is compacted in every phase of a handle's life. */
+
+import fs from "node:fs";
+import { join } from "node:path";
+import type { Subject } from "@engenho/conformance";
+import {
+  BackendError,
+  createBackend,
+  type Driver,
+  referenceKey,
+  type ResourceRef,
+  type Revision,
+  type StoreBackend,
+} from "@engenho/sdk";
+import type { Reached } from "../mutant.ts";
+
+type Occasion = "open" | "recovery" | "write" | "idle" | "close";
+
+export type LogBug =
+  | "none"
+  | `rewrites-in-place-on-${Occasion}`
+  | "removes-before-rename"
+  | "ignores-parse-error"
+  | "ignores-read-error";
+
+/** Without `stored`, the line deletes the resource. */
+interface Line {
+  readonly ref: ResourceRef;
+  readonly stored?: { readonly revision: Revision; readonly base64: string };
+}
+
+/** Stands in for a lock. The suite opens a store in only one process at a time. */
+const openDirectories = new Set<string>();
+
+const openAny: Subject["open"] = ({ directory }) =>
+  openLog(directory, fs.readdirSync(directory)[0] as LogBug);
+
+/** The subject with which a child process opens the store of a mutant on real files. */
+const childSubject: Subject = { name: "log-file", open: openAny, reopen: openAny };
+
+// oxlint-disable-next-line import/no-default-export -- The suite loads a default export.
+export default childSubject;
+
+/** The store lies in a directory named after its bug, from which a child process learns the bug. */
+export function logFile(bug: LogBug): (reached: Reached) => Subject {
+  return (reached) => {
+    const open: Subject["open"] = ({ directory }) => {
+      // The bug takes effect in a child process, which cannot report that.
+      reached();
+      return openLog(directory, bug);
+    };
+    return { name: "log-file", open, reopen: open, module: import.meta.url };
+  };
+}
+
+export async function openLog(directory: string, bug: LogBug): Promise<StoreBackend> {
+  if (openDirectories.has(directory))
+    throw new BackendError("locked", "the store is already open", { verb: "open" });
+  fs.mkdirSync(join(directory, bug), { recursive: true });
+  const path = join(directory, bug, "data.log");
+  const openMark = join(directory, bug, "open");
+  const live = new Map<string, Line>();
+  let appended = 0;
+  let idleTimer: NodeJS.Timeout | undefined;
+
+  const remember = (line: Line): void => {
+    if (line.stored === undefined) live.delete(referenceKey(line.ref));
+    else live.set(referenceKey(line.ref), line);
+  };
+  const compact = (occasion: Occasion): void => {
+    const text = [...live.values()].map((line) => `${JSON.stringify(line)}\n`).join("");
+    appended = 0;
+    if (bug === `rewrites-in-place-on-${occasion}`) return fs.writeFileSync(path, text);
+    fs.writeFileSync(`${path}.new`, text);
+    if (bug === "removes-before-rename") fs.rmSync(path, { force: true });
+    fs.renameSync(`${path}.new`, path);
+  };
+  const append = async (line: Line): Promise<void> => {
+    fs.appendFileSync(path, `${JSON.stringify(line)}\n`);
+    remember(line);
+    if (++appended > live.size) compact("write");
+    clearTimeout(idleTimer);
+    idleTimer = setTimeout(() => compact("idle"), 100);
+  };
+
+  for (const line of readLines(path, bug)) remember(line);
+  compact(fs.existsSync(openMark) ? "recovery" : "open");
+  fs.writeFileSync(openMark, "");
+  openDirectories.add(directory);
+  const driver: Driver = {
+    load: async () => ({
+      entries: [...live.values()].flatMap(({ ref, stored }) => {
+        if (stored === undefined) return [];
+        const envelope = new Uint8Array(Buffer.from(stored.base64, "base64"));
+        return { ref, revision: stored.revision, envelope };
+      }),
+    }),
+    put: ({ ref, revision, envelope }) =>
+      append({ ref, stored: { revision, base64: Buffer.from(envelope).toString("base64") } }),
+    remove: (ref) => append({ ref }),
+    async close() {
+      openDirectories.delete(directory);
+      clearTimeout(idleTimer);
+      compact("close");
+      fs.rmSync(openMark, { force: true });
+    },
+  };
+  return await createBackend(driver, {
+    name: "log-file",
+    capabilities: { durability: "process", sharing: "exclusive" },
+  });
+}
+
+function readLines(path: string, bug: LogBug): readonly Line[] {
+  if (!fs.existsSync(path)) return [];
+  try {
+    // What follows the last newline is a torn write.
+    const lines = fs.readFileSync(path, "utf8").split("\n").slice(0, -1);
+    return lines.map((line) => JSON.parse(line) as Line);
+  } catch (error) {
+    const ignoredBy = error instanceof SyntaxError ? "ignores-parse-error" : "ignores-read-error";
+    if (bug === ignoredBy) return [];
+    throw error;
+  }
+}

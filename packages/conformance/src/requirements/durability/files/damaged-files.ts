@@ -1,0 +1,153 @@
+/** DUR-027: what a store does when one of its files is damaged. */
+
+import { fail } from "../../../checks/assertions.ts";
+import { fixturesOf } from "../../../checks/fixtures/fixtures.ts";
+import { isQuick } from "../../../stores/check-settings.ts";
+import type { Context } from "../../../stores/context.ts";
+import { accidents, cutInHalf } from "../../../stores/files/accidents.ts";
+import { type Image, type ImageEntry, readImage } from "../../../stores/files/image.ts";
+import type { Visit } from "../../../stores/files/messages.ts";
+import type { StoreProcess } from "../../../stores/files/store-process.ts";
+import { ExcusedTimeout } from "../../../stores/skip-signal.ts";
+import { resultTimeoutMs } from "../../../stores/timing/result-timeout.ts";
+import { type FilledStore, fillStore, withoutMark } from "./filled-store.ts";
+
+type File = readonly [path: string, entry: ImageEntry];
+
+/** A log that is cut in half keeps about half of its resources, which is well above this share. */
+const leastKept = 1 / 4;
+
+/** More than locks and indexes take, and less than the resources of a filled store. */
+const leastDataBytes = 64 * 1_024;
+
+interface Outcome {
+  /** Whether the store opened and listed its resources without an error. */
+  readonly isAccepted: boolean;
+  /** How it broke the requirement, if it did. */
+  readonly violation?: string;
+}
+
+export async function damageIsNotMadeWorse(context: Context): Promise<void> {
+  const filled = await fillStore(context);
+  const { store, image } = filled;
+  const isShort = isQuick(context.size);
+  const files = distinctFiles(image).slice(0, isShort ? 2 : context.full ? 16 : 6);
+  await store.inChildProcess(async (child) => {
+    const trials = new Trials(filled, child);
+    for (const [path, entry] of files) {
+      let isLog = false;
+      for (const accident of isShort ? accidents.slice(0, 3) : accidents) {
+        if (isLog && accident.hitsStart) continue;
+        const what = withoutMark(store, `${path} ${accident.text}`);
+        const damaged: File = [path, { ...entry, ...accident.apply(entry.bytes) }];
+        const { isAccepted, violation } = await trials.run(damaged, what);
+        if (violation !== undefined) fail(`after ${what} in a closed store, ${violation}`);
+        if (accident === cutInHalf) isLog = isAccepted;
+      }
+    }
+  });
+}
+
+class Trials {
+  readonly #filled: FilledStore;
+  readonly #child: StoreProcess;
+  readonly #reading: Visit;
+  readonly #writing: Visit;
+  /** A failed open can leave a lock in the process, which would make it refuse every later case. */
+  #isProcessSound = false;
+
+  constructor(filled: FilledStore, child: StoreProcess) {
+    const fixtures = fixturesOf(filled.store.backend);
+    const { format, body } = fixtures.manifest({ name: "added" });
+    this.#filled = filled;
+    this.#child = child;
+    this.#reading = { type: "visit", kind: fixtures.kind, format: fixtures.format };
+    this.#writing = { ...this.#reading, write: { verb: "apply", format, body } };
+  }
+
+  async run(file: File, what: string): Promise<Outcome> {
+    if (!this.#isProcessSound) await this.#renewProcess();
+    const outcome = await this.#openDamaged(file, what);
+    if (outcome.violation === undefined) return outcome;
+    // A failure must not depend on what earlier cases left in the process.
+    await this.#child.stop();
+    return await this.#openDamaged(file, what);
+  }
+
+  async #renewProcess(): Promise<void> {
+    const { store, state, image } = this.#filled;
+    let reason = "";
+    for (const limitMs of [hangMs(), undefined]) {
+      await store.replaceFiles(image, "undamaged");
+      const { names, error } = await this.#child.run(this.#reading, limitMs);
+      if (names?.length === state.size) return;
+      reason = error ?? "resources are missing";
+      await this.#child.stop();
+    }
+    const message = `a child process cannot read the undamaged store: ${reason}`;
+    throw new ExcusedTimeout(message, "the subject's module must open the same store there");
+  }
+
+  async #openDamaged(file: File, what: string): Promise<Outcome> {
+    const { store, state, image } = this.#filled;
+    const damaged = new Map([...image, file]);
+    await store.replaceFiles(damaged, what);
+    let isAccepted = false;
+    for (const ordinal of ["first", "second"]) {
+      const { names, error } = await this.#child.run(this.#writing, hangMs());
+      this.#isProcessSound = error === undefined;
+      isAccepted ||= names !== undefined;
+      const kept = names?.filter((name) => state.has(name)).length;
+      const destroyed = destroyedFile(damaged, file[0], readImage(store.place()));
+      // A store that refused and changed nothing would only refuse again.
+      if (kept === undefined && destroyed === undefined) break;
+      if (kept === undefined || kept >= leastKept * state.size || destroyed === undefined) continue;
+      const [path, { bytes }] = destroyed;
+      const loss = `its ${ordinal} open had ${kept} of ${state.size} resources and no error`;
+      const rest = `the ${bytes.length} bytes that were left in ${withoutMark(store, path)}`;
+      const violation = `${loss}; after an apply and a close, ${rest} were overwritten or removed`;
+      return { isAccepted, violation };
+    }
+    return { isAccepted };
+  }
+}
+
+/** An engine may loop forever on a damaged file. This ends it before the check times out. */
+function hangMs(): number {
+  return 0.8 * resultTimeoutMs();
+}
+
+/**
+ * A file whose content is no longer in any file. Appending to it or moving it aside keeps it. Files
+ * other than the damaged one count only if they are large, because any open rewrites small ones.
+ */
+function destroyedFile(before: Image, damagedPath: string, after: Image): File | undefined {
+  const remaining = filesOf(after).map(([, { bytes }]) => bytes);
+  // To SQLite an empty file is a new database, so it rightly discards that file's `-wal`.
+  const isEmptied = before.get(damagedPath)?.bytes.length === 0;
+  const destroyed = filesOf(before)
+    .filter(([path]) => !isEmptied || !path.startsWith(`${damagedPath}-`))
+    .filter(([, { bytes }]) => !remaining.some((other) => other.includes(bytes)));
+  const own = destroyed.find(([path]) => path === damagedPath);
+  if (own !== undefined) return own;
+  // Zeros are space that was allocated in advance.
+  const dataBytes = destroyed.reduce((sum, [, { bytes }]) => sum + bytes.filter(Boolean).length, 0);
+  return dataBytes > leastDataBytes ? destroyed[0] : undefined;
+}
+
+/** The files that are not empty, largest first. */
+function filesOf(image: Image): File[] {
+  return [...image]
+    .filter(([, { type, bytes }]) => type === "file" && bytes.length > 0)
+    .sort(([, a], [, b]) => b.bytes.length - a.bytes.length);
+}
+
+/** One file of each sort, so that an index is not crowded out by a file for each resource. */
+function distinctFiles(image: Image): File[] {
+  const sorts = Map.groupBy(filesOf(image), ([path, { bytes }]) => {
+    const depth = path.split("/").length;
+    const extension = /\.[^./]*$/.exec(path)?.[0];
+    return `${depth} ${extension} ${Math.round(Math.log2(bytes.length))}`;
+  });
+  return [...sorts.values()].flatMap((files) => (files.length > 3 ? files.slice(0, 1) : files));
+}

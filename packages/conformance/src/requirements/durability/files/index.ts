@@ -1,0 +1,46 @@
+/** Durability requirements about a store's files. They need no hook but `reopen`. */
+
+import { withOwnStores } from "../../../stores/context.ts";
+import { hasProcessGroups } from "../../../subject/program/process-signals.ts";
+import { sourceOf } from "../../../subject/subject-source.ts";
+import { allOf, condition } from "../../applicability.ts";
+import { durabilityMust } from "../../chapters.ts";
+import { hasHook } from "../../conditions.ts";
+import type { Requirement } from "../../requirement.ts";
+import { damageIsNotMadeWorse } from "./damaged-files.ts";
+import { killsLoseNothing } from "./kills.ts";
+
+const mayHaveFiles = allOf(
+  hasHook("reopen"),
+  condition("the subject has no `endpoint`", (_, { endpoint }) => endpoint === undefined),
+  condition(
+    "the command runs the subject or it has `module`",
+    (_, subject) => sourceOf(subject) !== undefined,
+  ),
+  condition("the platform is not Windows", () => hasProcessGroups),
+);
+
+export const fileRequirements: readonly Requirement[] = [
+  durabilityMust({
+    id: "DUR-026",
+    title:
+      "A store keeps every acknowledged write if its process is killed at any change of its files: while it opens, writes, is idle or closes.",
+    why: "Libraries compact and save their files at times of their own, and a kill in the middle of that can lose the whole store.",
+    fix: "Never empty, rewrite or remove the only copy of the data. Write a new file and rename it over the old one, as `replaceFile` from `@engenho/sdk/files` does.",
+    cost: "slow",
+    reliesOn: ["CORE-100", "CORE-102", "CORE-103", "DUR-001", "DUR-002"],
+    appliesTo: mayHaveFiles,
+    check: withOwnStores(killsLoseNothing),
+  }),
+  durabilityMust({
+    id: "DUR-027",
+    title:
+      "If a damaged file costs a store more than three quarters of its resources, the store either reports an error each time it is opened and listed, or keeps what is left of its files.",
+    why: "A store that takes a damaged file for a new store overwrites data that could have been recovered, and its clients see no error.",
+    fix: "Start empty only if the file does not exist (ENOENT). If it cannot be read or parsed, refuse to open. Check whether your library hides such errors.",
+    cost: "slow",
+    reliesOn: ["CORE-100"],
+    appliesTo: mayHaveFiles,
+    check: withOwnStores(damageIsNotMadeWorse),
+  }),
+];

@@ -1,0 +1,107 @@
+/** Lets a child process see the calls of `node:fs`. */
+
+import fs from "node:fs";
+import { syncBuiltinESMExports } from "node:module";
+import { fileURLToPath } from "node:url";
+
+export interface FileCall {
+  /** The function's name, without `Sync`. */
+  readonly name: string;
+  /** The file that it opens, if it opens one by its path. For a copy, that is the target. */
+  readonly path: string | undefined;
+  readonly flags: string | number | undefined;
+  readonly mode: unknown;
+}
+
+/** Runs before the call. If it returns an error, the call fails with that. */
+type Listener = (call: FileCall) => Error | void;
+
+const names = [
+  "open",
+  "readFile",
+  "writeFile",
+  "appendFile",
+  "write",
+  "writev",
+  "truncate",
+  "ftruncate",
+  "rename",
+  "unlink",
+  "rm",
+  "rmdir",
+  "mkdir",
+  "copyFile",
+  "cp",
+  "link",
+  "symlink",
+];
+
+let listener: Listener | undefined;
+
+/** The listener's own file calls are not reported. */
+export function onFileCall(given: Listener): void {
+  listener = given;
+}
+
+function notify(name: string, args: readonly unknown[]): Error | void {
+  const current = listener;
+  listener = undefined;
+  try {
+    return current?.(describe(name, args));
+  } finally {
+    listener = current;
+  }
+}
+
+function describe(name: string, [first, second, third]: readonly unknown[]): FileCall {
+  if (name === "open") {
+    const flags = typeof second === "string" || typeof second === "number" ? second : "r";
+    return { name, path: pathOf(first), flags, mode: third };
+  }
+  if (name === "readFile") return { name, path: pathOf(first), flags: "r", mode: undefined };
+  if (name === "writeFile") {
+    const { flag = "w", mode } = (third ?? {}) as { flag?: string; mode?: unknown };
+    return { name, path: pathOf(first), flags: flag, mode };
+  }
+  if (name === "copyFile" && first !== second && fs.existsSync(first as fs.PathLike)) {
+    const isExclusive = (Number(third) & fs.constants.COPYFILE_EXCL) !== 0;
+    return { name, path: pathOf(second), flags: isExclusive ? "wx" : "w", mode: undefined };
+  }
+  return { name, path: undefined, flags: undefined, mode: undefined };
+}
+
+function pathOf(file: unknown): string | undefined {
+  if (file instanceof URL) return fileURLToPath(file);
+  return typeof file === "string" ? file : undefined;
+}
+
+function wrap(owner: object, style: "sync" | "callback" | "promise" | "handle"): void {
+  for (const name of names) {
+    const key = style === "sync" ? `${name}Sync` : name;
+    const original = Reflect.get(owner, key) as ((...args: unknown[]) => unknown) | undefined;
+    if (original === undefined) continue;
+    // A proxy keeps the symbols that `promisify` reads.
+    const wrapped = new Proxy(original, {
+      apply(target, self, args: unknown[]) {
+        const error = notify(name, style === "handle" ? [] : args);
+        if (error === undefined) return Reflect.apply(target, self, args);
+        if (style === "sync") throw error;
+        if (style === "callback") return process.nextTick(args.at(-1) as () => void, error);
+        return Promise.reject(error);
+      },
+    });
+    Reflect.set(owner, key, wrapped);
+  }
+}
+
+/** Call it before other modules load, because they may keep the functions that they find. */
+export async function interceptFileCalls(): Promise<void> {
+  // Node does not export the class of file handles.
+  const handle = await fs.promises.open(process.execPath);
+  wrap(Object.getPrototypeOf(handle) as object, "handle");
+  await handle.close();
+  wrap(fs, "sync");
+  wrap(fs, "callback");
+  wrap(fs.promises, "promise");
+  syncBuiltinESMExports();
+}

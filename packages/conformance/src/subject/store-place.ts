@@ -1,0 +1,32 @@
+/** Finds the files of a test store. The suite changes only files that it has given to the store. */
+
+import { dirname, resolve } from "node:path";
+import { storeName } from "./store-name.ts";
+import type { StoreContext, Subject } from "./subject.ts";
+
+/** The entries of a directory whose names contain `mark`, and everything below them. */
+export interface StorePlace {
+  readonly directory: string;
+  readonly mark: string;
+}
+
+/** A symbol, so that it survives `{ ...subject }` without being a hook. */
+export const scratchDirectory: unique symbol = Symbol.for("engenho.conformance.scratchDirectory");
+
+/** A subject made from a plugin, whose scratch stores lie next to its address. */
+export interface PlacedSubject extends Subject {
+  readonly [scratchDirectory]?: string | undefined;
+}
+
+export function placeOf(subject: PlacedSubject, context: StoreContext): StorePlace {
+  const directory = subject[scratchDirectory];
+  if (directory === undefined) return { directory: context.directory, mark: "" };
+  return { directory, mark: storeName(context) };
+}
+
+/** The directory that holds the scratch store with this name, if its key or address is a path. */
+export function directoryIn(keyOrAddress: string, name: string): string | undefined {
+  const path = keyOrAddress.replace(/^(?:[a-z][a-z0-9+.-]+:)+/, "");
+  if (!path.includes(name)) return undefined;
+  return dirname(resolve(path.slice(0, path.indexOf(name)) + name));
+}

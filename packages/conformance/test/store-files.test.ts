@@ -1,0 +1,64 @@
+/** The tests of a store's files: what they accept, and which files they touch. */
+
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterEach, expect, onTestFinished, test, vi } from "vitest";
+import { logFile } from "../mutants/subjects/log-file.ts";
+import { requirements, type Subject } from "../src/index.ts";
+import fragile from "./fixtures/killed/fragile-log.ts";
+import { durableMemory } from "./support/durable-memory.ts";
+import { runAll } from "./support/fake-backend.ts";
+
+const both = requirements.filter(({ id }) => ["DUR-026", "DUR-027"].includes(id));
+const damage = both.slice(1);
+
+async function resultsOf(suite: typeof both, subject: Subject, quick = true): Promise<string[]> {
+  const report = await runAll(suite, subject, { quick, timeoutMs: 30_000, repeatFailures: false });
+  return report.requirements.map(({ status, message }) => message ?? status);
+}
+
+afterEach(() => void vi.unstubAllEnvs());
+
+test("the mutants' log passes without a bug, although it drops a torn end", async () => {
+  const correct = logFile("none")(() => {});
+  expect(await resultsOf(both, correct, false)).toEqual(["passed", "passed"]);
+});
+
+test.each(["crashes", "hangs", "moves it aside"])(
+  "a store passes if it finds a damaged file and %s",
+  async (reaction) => {
+    vi.stubEnv("ON_DAMAGE", reaction);
+    expect(await resultsOf(damage, fragile)).toEqual(["passed"]);
+  },
+);
+
+test("a store fails if it refuses once, removes the file, and then opens empty", async () => {
+  const [message] = await resultsOf(damage, fragile);
+  expect(message).toMatch(/its second open had 0 of 12 resources and no error/);
+});
+
+test("a plugin's scratch stores are tested, and their neighbours are left alone", async () => {
+  const directory = mkdtempSync(join(tmpdir(), "store-files-"));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  writeFileSync(join(directory, "shop"), "the user's store");
+  vi.stubEnv("LOG_STORE", join(directory, "shop"));
+  const { default: subject } = await import("./fixtures/killed/log-plugin.ts");
+  expect(await resultsOf(both, subject)).toEqual([
+    expect.stringMatching(/while the store opened, just after shop.<store>\S+ shrank/),
+    "passed",
+  ]);
+  expect(readdirSync(directory)).toEqual(["shop"]);
+  expect(readFileSync(join(directory, "shop"), "utf8")).toBe("the user's store");
+});
+
+test("they do not apply to a store that has files, but keeps its data elsewhere", async () => {
+  const inner = durableMemory();
+  const open: Subject["open"] = (context) => {
+    writeFileSync(join(context.directory, "client.conf"), "settings");
+    return inner.open(context);
+  };
+  const report = await runAll(both, { ...inner, open, module: import.meta.url });
+  const reason = expect.stringContaining("data is not in files");
+  expect(report.notApplicableReasons).toEqual({ "DUR-026": reason, "DUR-027": reason });
+});
