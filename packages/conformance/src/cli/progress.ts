@@ -2,12 +2,14 @@
 
 import { rootCauseOf } from "../report/failure-groups.ts";
 import { outcomeWords } from "../report/wording.ts";
+import type { Requirement } from "../requirements/requirement.ts";
 import type { Executor } from "../run/executor.ts";
-import type { RunEvent } from "../run/run-subject.ts";
+import { applicable, type RunEvent } from "../run/run-subject.ts";
 import type { Task } from "../run/schedule.ts";
 import { outcomeOf, type RequirementOutcome } from "../verdict/outcome.ts";
 import type { RequirementReport } from "../verdict/report.ts";
 import type { Terminal } from "./terminal.ts";
+import { TimeLeft } from "./time-left.ts";
 
 export interface Progress {
   observe(event: RunEvent): void;
@@ -23,17 +25,27 @@ export type Replay = (subject: string, result: RequirementReport) => string | un
 const statusIntervalMs = 100;
 const logIntervalMs = 10_000;
 
+const minuteMs = 60_000;
+
+/** A run with more time left than this gets the advice below, once. */
+const longRunMs = 10 * minuteMs;
+const longRunAdvice =
+  "This run will be long. --smoke and --quick are shorter, and a higher --max-handles speeds up a distant server.";
+
 /** How many running requirements the status names. */
 const mostNamed = 4;
 
 /**
  * With `verbose`, prints every result, the requirements that do not apply, and the stacks and calls
  * of failures.
+ *
+ * @param selected The requirements of the run. Without them, the status has no time left.
  */
 export function createProgress(
   terminal: Terminal,
   verbose: boolean,
   replay: Replay = () => undefined,
+  selected: readonly Requirement[] = [],
 ): Progress {
   const { paint } = terminal;
   let subject = "";
@@ -44,6 +56,8 @@ export function createProgress(
   let started = 0;
   let followed: Executor | undefined;
   let callsBefore = 0;
+  let timeLeft: TimeLeft | undefined;
+  let hasAdvised = false;
   let timer: NodeJS.Timeout | undefined;
   /** The failures so far. */
   let shown: RequirementReport[] = [];
@@ -51,21 +65,32 @@ export function createProgress(
   /** The tasks in progress, oldest first. */
   const running = new Set<Task>();
 
+  const isRepeating = (): boolean => [...running].some(({ isRepeat }) => isRepeat);
   const state = (): string => {
     const failures = failed === 0 ? "" : `, ${failed} failed`;
     const others = notApplicable === 0 ? "" : `, ${notApplicable} not applicable`;
     const seconds = ((performance.now() - started) / 1000).toFixed(1);
-    return `${subject}: ${done}/${count} checked${failures}${others}, ${seconds} s${runningText()}`;
+    return `${subject}: ${done}/${count} checked${failures}${others}, ${seconds} s${describeLeft(leftMs())}${runningText()}`;
   };
+  const leftMs = (): number | undefined =>
+    running.size === 0 || isRepeating()
+      ? undefined
+      : timeLeft?.estimate(performance.now() - started);
   const runningText = (): string => {
     const ids = [...new Set([...running].map(({ requirement }) => requirement.id))];
     if (ids.length === 0) return "";
     const more = ids.length > mostNamed ? ` and ${ids.length - mostNamed} more` : "";
     // One long check can keep the other counts still for minutes.
     const calls = (followed?.callsMade() ?? 0) - callsBefore;
-    return `, ${calls.toLocaleString("en")} calls; running ${ids.slice(0, mostNamed).join(", ")}${more}`;
+    const named = ids.slice(0, mostNamed).join(", ") + more;
+    const activity = isRepeating() ? `repeating ${named} alone` : `running ${named}`;
+    return `, ${calls.toLocaleString("en")} calls; ${activity}`;
   };
   const show = (): void => {
+    if (!hasAdvised && (leftMs() ?? 0) > longRunMs) {
+      hasAdvised = true;
+      terminal.line(paint.dim(longRunAdvice));
+    }
     if (terminal.isLive) terminal.status(state());
     else terminal.line(state());
   };
@@ -116,7 +141,12 @@ export function createProgress(
       run(prepared, task, signal) {
         followed = executor;
         running.add(task);
-        return executor.run(prepared, task, signal).finally(() => running.delete(task));
+        timeLeft ??= new TimeLeft(applicable(selected, prepared), executor.settings);
+        timeLeft.start(task, performance.now() - started);
+        return executor.run(prepared, task, signal).finally(() => {
+          running.delete(task);
+          timeLeft?.end(task);
+        });
       },
     }),
     observe(event) {
@@ -130,12 +160,14 @@ export function createProgress(
           failed = 0;
           started = performance.now();
           shown = [];
+          timeLeft = undefined;
           show();
           if (verbose) showNotApplicable(event.notApplicableReasons);
           timer = setInterval(show, terminal.isLive ? statusIntervalMs : logIntervalMs);
           break;
         case "requirement-end": {
           const { report } = event.outcome;
+          timeLeft?.finish(report.id);
           if (report.notApplicable === true) {
             count--;
             notApplicable++;
@@ -158,6 +190,13 @@ export function createProgress(
       }
     },
   };
+}
+
+function describeLeft(leftMs: number | undefined): string {
+  if (leftMs === undefined) return "";
+  return leftMs < minuteMs
+    ? ", under 1 min left"
+    : `, about ${Math.round(leftMs / minuteMs)} min left`;
 }
 
 function resultLine({ paint }: Terminal, report: RequirementReport): string {

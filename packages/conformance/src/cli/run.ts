@@ -25,7 +25,7 @@ import { interruptible } from "./interruption.ts";
 import { readLastFailures, recordFailures } from "./last-failures.ts";
 import { removeKept, withStoreNotes } from "./leftovers.ts";
 import { type Arguments, workerCount } from "./parse-arguments.ts";
-import { createProgress, type Progress } from "./progress.ts";
+import { createProgress, type Progress, type Replay } from "./progress.ts";
 import { withReportErrors } from "./report-errors.ts";
 import { redactReport } from "./secrets.ts";
 import type { ExitStatus } from "./subcommand.ts";
@@ -50,10 +50,12 @@ export async function run(parsed: Arguments, terminal: Terminal): Promise<ExitSt
   const typed = { command: commandAsRun(process.argv[1]), ...commandOptions(parsed) };
   const settings = { scenarioSeconds: lives.seconds, quick: lives.keepsLimits };
   const invocation: Invocation = { ...typed, seed, full, settings };
-  const progress = createProgress(terminal, parsed.verbose, (name, result) => {
+  const replay: Replay = (name, result) => {
     const label = targets.find(({ subject }) => subject.name === name)?.label;
     return replayCommand(invocation, [{ ...label, requirements: [result] }], result.id);
-  });
+  };
+  const selected = selectRequirements(requirements, options);
+  const progress = createProgress(terminal, parsed.verbose, replay, selected);
   terminal.line(terminal.paint.dim(`conformance ${kitVersion()}, seed ${seed}`));
 
   return await interruptible(async (signal) => {

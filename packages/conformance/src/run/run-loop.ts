@@ -169,7 +169,7 @@ export class RunLoop {
       const purpose = task.isConfirmation === true ? "confirmations" : "excuses";
       const started = performance.now();
       const attempt = await this.#attempt(
-        task,
+        { ...task, isRepeat: true },
         this.#budgetsMs[purpose] > 0 ? signal : AbortSignal.abort(),
       );
       if (attempt.problems.length > 0) this.#budgetsMs[purpose] -= performance.now() - started;
