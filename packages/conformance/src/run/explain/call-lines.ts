@@ -63,12 +63,14 @@ function choose(
   // An error or a lost write is often due to another call at the same time.
   const isRace = wrong.thrown !== undefined || wrong.method === "load";
   const beside = writes.filter((call) => isRace && overlaps(call, last));
-  const areAllRelevant = isReduced && writes.length <= shownCalls;
   const mayChokeOnData = wrong.thrown !== undefined && !wrong.written && !wrong.target;
+  const areAllRelevant = (isReduced || mayChokeOnData) && writes.length <= shownCalls;
+  // A key that has vanished may have been removed together with others.
+  const removals = writes.filter(({ method, start }) => method === "remove" && start > last.start);
   const chosen = new Set([
     ...ofKey.slice(-shownCalls),
-    ...(areAllRelevant || mayChokeOnData ? writes.slice(-shownCalls) : []),
-    ...(last.batch?.slice(0, 3) ?? beside.slice(0, 2)),
+    ...(areAllRelevant ? writes : beside.slice(0, 2)),
+    ...(found.rule === "missing" ? removals.slice(-2) : []),
     ...evidence.flatMap((call) => call ?? []),
     wrong,
   ]);

@@ -18,9 +18,7 @@ export function* compareWrites(model: Model): Generator<Disagreement> {
   for (const call of model.calls) {
     const [item] = call.written ?? [];
     if (item === undefined || call.method === "replaceAll" || !model.isPlain(item)) continue;
-    const before = model
-      .possible(item.key, call.start, call.end)
-      .filter((version) => version.call !== call);
+    const before = predecessorsOf(model, call, item);
     if (before.some(({ isOpaque }) => isOpaque)) continue;
     const found = { call, about: [item] };
     const what = `${methodOf(call)} ${item.content ? "stored" : "removed"} ${nameOf(item)}`;
@@ -55,6 +53,22 @@ export function* compareWrites(model: Model): Generator<Disagreement> {
     const summary = `${what} and returned replaced: ${replaced}, although it ${replaced ? "did not exist" : "existed"}`;
     yield { ...found, rule: "replaced", summary };
   }
+}
+
+/** The versions that a write can have found. Positions tell the order of overlapping writes. */
+function predecessorsOf(model: Model, call: DriverCall, { key }: Item): Version[] {
+  const versions = model.possible(key, call.start, call.end).filter((each) => each.call !== call);
+  const own = call.reply?.position;
+  if (own === undefined || versions.length <= 1 || !call.handle?.isPolled) return versions;
+  const positionOf = (version: Version): bigint | undefined =>
+    version.call === undefined ? -1n : model.positionFor(version.call, call);
+  const positions = versions.map(positionOf);
+  // A write that changes nothing can share a position, and an unknown one has none.
+  if (positions.includes(undefined) || new Set([own, ...positions]).size <= versions.length)
+    return versions;
+  const earlier = versions.filter((each) => (positionOf(each) ?? own) < own);
+  const [last] = earlier.toSorted((a, b) => Number((positionOf(b) ?? 0n) - (positionOf(a) ?? 0n)));
+  return last === undefined ? versions : [last];
 }
 
 function isConflict(call: DriverCall): boolean {

@@ -23,9 +23,8 @@ export function describeCall(call: DriverCall, found: Disagreement): string {
   return `${prefix}${method}(${argumentsOf(call, found).join(", ")}) → ${resultOf(call, found)}`;
 }
 
-/** The first requests and the last one, unless a single page was clearly enough. */
-export function describePages({ pages = [], found = [] }: DriverCall): string[] {
-  if (pages.length <= 1 && found.length <= 1) return [];
+/** The first requests and the last one. */
+export function describePages({ pages = [] }: DriverCall): string[] {
   const lines = pages.map(
     ({ request, response }, index) =>
       `page ${index + 1}: ${showValue(request)} → ${response ? showValue(response) : "no result"}`,
@@ -98,6 +97,9 @@ function someItems(items: readonly Item[], { about = [] }: Disagreement, removal
     .filter((item) => about.some(({ key }) => key === item.key))
     .slice(0, 3)
     .map((item) => `number ${items.indexOf(item) + 1} is ${describe(item)}`);
+  const [first, last] = [items[0], items.at(-1)];
+  if (relevant.length === 0 && first && last)
+    relevant.push(`from ${nameOf(first)} to ${nameOf(last)}`);
   return `[${[plural(items.length, "item"), ...relevant].join("; ")}]`;
 }
 

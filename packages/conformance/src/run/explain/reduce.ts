@@ -18,12 +18,8 @@ export interface Proof {
 }
 
 /** An author is waiting for the result. */
-const budgetMs = 4_000;
+const budgetMs = 10_000;
 const maxReplays = 60;
-
-/** So few steps are reduced whatever the time, so that a busy machine prints the same calls. */
-const fewSteps = 6;
-
 const similarKeys = 4;
 
 /** Returns `passes` if the same writes are stored correctly, and undefined if that is unknown. */
@@ -36,20 +32,13 @@ export async function reduce(
   let replays = 0;
   let best: Proof | undefined;
   let passes = false;
-  let hasHung = false;
-  const hasTime = (steps: readonly DriverCall[]): boolean => {
-    const isCheap = steps.length <= fewSteps && replays < 2 * fewSteps;
-    return (
-      !signal.aborted &&
-      !hasHung &&
-      replays < maxReplays &&
-      (isCheap || performance.now() < deadline)
-    );
-  };
+  const hasTime = (): boolean =>
+    replays < maxReplays && performance.now() < deadline && !signal.aborted;
   const shows = async (plan: Plan): Promise<boolean> => {
+    passes = false;
+    if (!hasTime()) return false;
     replays++;
-    const { record, isComplete, hasTimedOut } = await replay(target, plan, budgetMs);
-    hasHung = hasTimedOut;
+    const { record, isComplete } = await replay(target, plan, deadline - performance.now());
     if (record === undefined) return false;
     const model = new Model(record, target.prepared.capabilities);
     const all = [firstDisagreement(model) ?? [], failedCalls(model.calls).map(thrownBy)].flat();
@@ -61,20 +50,39 @@ export async function reduce(
   };
 
   const all = stepsOf(history.filter(({ start }) => start < timeOf(found)));
-  const plans = plansFor(all.filter(canReplay), found.about ?? []);
-  for (const plan of plans) {
-    if (!hasTime(plan.steps)) return undefined;
+  const { about = [] } = found;
+  for (const plan of plansFor(all.filter(canReplay), about)) {
     if (!(await shows(plan))) continue;
-    let { steps } = plan;
-    for (let count = steps.length >> 1; count >= 1; count >>= 1) {
-      for (let end = steps.length; end > 0 && hasTime(steps); end -= count) {
-        const fewer = steps.toSpliced(Math.max(0, end - count), Math.min(end, count));
-        if (fewer.length > 0 && (await shows({ ...plan, steps: fewer }))) steps = fewer;
-      }
-    }
+    // Whole keys go first, because a remove has no effect without its put.
+    const others = new Set(plan.steps.map(keyOf));
+    for (const { key } of about) others.delete(key);
+    const withKeys = (keys: readonly string[]): DriverCall[] =>
+      plan.steps.filter((step) => !others.has(keyOf(step)) || keys.includes(keyOf(step)));
+    const needed = await fewest([...others], (keys) => shows({ ...plan, steps: withKeys(keys) }));
+    await fewest(withKeys(needed), (steps) => shows({ ...plan, steps }));
     return best;
   }
   return passes && all.every(canReplay) ? "passes" : undefined;
+}
+
+function keyOf({ written }: DriverCall): string {
+  return written?.[0]?.key ?? "";
+}
+
+/** Leaves out ever smaller parts. It gives up on a long list of which no quarter can go. */
+async function fewest<T>(
+  all: readonly T[],
+  fails: (some: readonly T[]) => Promise<boolean>,
+): Promise<readonly T[]> {
+  let kept = all;
+  for (let size = all.length; size > 1 && kept.length <= Math.max(8, 3 * size);) {
+    size = Math.ceil(Math.min(size, kept.length) / 2);
+    for (let end = kept.length; end > 0; end -= size) {
+      const fewer = kept.toSpliced(Math.max(0, end - size), Math.min(end, size));
+      if (fewer.length > 0 && (await fails(fewer))) kept = fewer;
+    }
+  }
+  return kept;
 }
 
 /** A stream may lack a change because it was never made. The replay's last `load` tells. */

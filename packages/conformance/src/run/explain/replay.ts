@@ -10,7 +10,7 @@ import { forgetHandles } from "../../stores/leaks/handle-tracker.ts";
 import { createScope, runInScope } from "../../stores/leaks/requirement-scope.ts";
 import { OpenStores } from "../../stores/open-stores.ts";
 import { CallLog } from "../../stores/timing/call-log.ts";
-import { settleWithin, timedOut } from "../../stores/timing/deadline.ts";
+import { settleWithin } from "../../stores/timing/deadline.ts";
 import type { Subject } from "../../subject/subject.ts";
 import { crashHooks } from "./model.ts";
 
@@ -26,7 +26,6 @@ export interface Replayed {
   readonly record: CallRecord | undefined;
   /** Whether every step and the final read succeeded. */
   readonly isComplete: boolean;
-  readonly hasTimedOut: boolean;
 }
 
 /** Which writes and reopens to repeat. */
@@ -72,7 +71,6 @@ export async function replay(
   return {
     record: calls.history.position.store?.driverCalls,
     isComplete: ending === true,
-    hasTimedOut: ending === timedOut,
   };
 }
 

@@ -4,7 +4,7 @@ import { inspect } from "node:util";
 import { BackendError } from "@engenho/sdk";
 import { plural } from "../../checks/scenarios/plural.ts";
 import { describeReference } from "../../checks/scenarios/references.ts";
-import type { Content } from "../../stores/driver-calls/content.ts";
+import { blockBytes, type Content } from "../../stores/driver-calls/content.ts";
 import type { DriverCall, Item } from "../../stores/driver-calls/driver-call.ts";
 import { isReference } from "../../stores/history/entry-reference.ts";
 import { errorLine } from "../../subject/error-line.ts";
@@ -46,7 +46,15 @@ export function describeError(error: unknown): string {
 
 /** How returned bytes differ from those that were written. */
 export function describeDifference(found: Content, written: Content): string {
-  const sizes = `${sizeOf(found)} instead of ${sizeOf(written)}`;
+  const sizes =
+    found.length === written.length
+      ? `the same length`
+      : `${sizeOf(found)} instead of ${sizeOf(written)}`;
+  const block = found.checksums?.findIndex((sum, index) => sum !== written.checksums?.[index]);
+  if (block !== undefined && written.checksums !== undefined) {
+    if (block < 0) return `only the first ${found.length} of ${sizeOf(written)}`;
+    return `${sizes}; they first differ between bytes ${block * blockBytes} and ${(block + 1) * blockBytes}`;
+  }
   const [actual, expected] = [found, written].map(({ bytes }) => bytes && Buffer.from(bytes));
   if (actual === undefined || expected === undefined) return sizes;
   const inActual = actual.indexOf(expected);
@@ -56,5 +64,5 @@ export function describeDifference(found: Content, written: Content): string {
   const hex = (bytes: Buffer): string =>
     bytes.toString("hex", offset, offset + 8).replaceAll(/..(?!$)/g, "$& ");
   const difference = `from byte ${offset}, ${hex(actual)} instead of ${hex(expected)}`;
-  return found.length === written.length ? difference : `${sizes}; ${difference}`;
+  return `${sizes}; ${difference}`;
 }

@@ -59,7 +59,12 @@ function traceValue(
     return { rule: "removed", summary, evidence };
   }
   if (source !== undefined) {
-    const summary = `${reader} returned an old version of ${name}, although a later ${writer} had resolved`;
+    const given = current?.call?.written?.find(({ key }) => key === item.key)?.revision;
+    const isRevisionNew =
+      item.revision !== undefined && item.revision === (current?.revision ?? given);
+    const summary = isRevisionNew
+      ? `${reader} returned an old envelope of ${name}, with the revision of the last ${writer}`
+      : `${reader} returned an old version of ${name}, although a later ${writer} had resolved`;
     return { rule: "old version", summary, evidence };
   }
   const other = model.keys.find(({ key }) => model.versionsOf(key).some(isSource));

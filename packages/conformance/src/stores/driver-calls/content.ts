@@ -10,15 +10,22 @@ export interface Content {
   readonly length?: number;
   /** Not a copy, so the author's code may have changed them since. Missing if they are large. */
   readonly bytes?: Uint8Array;
+  /** For large bytes, the checksum up to the end of each block. It locates a difference. */
+  readonly checksums?: readonly number[];
 }
 
 const keptBytes = 128 * 1024;
+export const blockBytes: number = 32 * 1024;
 
 export function contentOf(value: unknown): Content {
   if (!types.isUint8Array(value)) return { id: describeType(value) };
   const { length } = value;
-  const id = `${length}:${length === 0 ? 0 : crc32(value)}`;
-  return length > keptBytes ? { id, length } : { id, length, bytes: value };
+  if (length <= keptBytes)
+    return { id: `${length}:${length && crc32(value)}`, length, bytes: value };
+  const checksums: number[] = [];
+  for (let start = 0; start < length; start += blockBytes)
+    checksums.push(crc32(value.subarray(start, start + blockBytes), checksums.at(-1)));
+  return { id: `${length}:${checksums.at(-1)}`, length, checksums };
 }
 
 /** Whether the bytes were overwritten after the call. */
