@@ -18,7 +18,7 @@ import { causeChain } from "../subject/error-line.ts";
 import { type Attempt, stoppedAttempt } from "../verdict/attempt.ts";
 import { deriveSeed } from "./derive-seed.ts";
 import { comparisonLog, logComparison } from "./explain/audit.ts";
-import { explain } from "./explain/explain.ts";
+import { explain, replaysEnded } from "./explain/explain.ts";
 import {
   blameStream,
   closingFindings,
@@ -47,6 +47,8 @@ export async function runAttempt(
   run: CheckSettings,
   signal: AbortSignal,
 ): Promise<Attempt> {
+  await replaysEnded(run);
+  if (signal.aborted) return stoppedAttempt;
   const { requirement, isConfirmation = false } = task;
   const { timeoutMs } = run;
   const seed = deriveSeed(run.seed, requirement.id);

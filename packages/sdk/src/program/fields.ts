@@ -28,7 +28,9 @@ export function optionalField<Type extends keyof FieldTypes>(
 ): FieldTypes[Type] | undefined {
   const value = object[name] ?? undefined;
   if (value === undefined || checks[type](value)) return value as FieldTypes[Type] | undefined;
-  throw new ProtocolError(`"${name}" must be a JSON ${type}`);
+  // The value itself may be a secret.
+  const found = typeof value === "object" ? "" : `, not a ${typeof value}`;
+  throw new ProtocolError(`"${name}" must be a JSON ${type}${found}`);
 }
 
 export function requiredField<Type extends keyof FieldTypes>(

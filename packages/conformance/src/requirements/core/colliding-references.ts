@@ -54,6 +54,12 @@ export const collidingReferences: readonly Group[] = [
     { kind: "CASE", namespace: "a", name: "x" },
     { kind: "Case", namespace: "A", name: "x" },
   ],
+  // A column or a parser may read a field as a number.
+  [
+    { kind: "Number", namespace: "1", name: "1" },
+    { kind: "Number", namespace: "01", name: "1" },
+    { kind: "Number", namespace: "1", name: "01" },
+  ],
 ];
 
 /** References that become equal when their fields are truncated at either end. */

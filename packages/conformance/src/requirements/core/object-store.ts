@@ -42,14 +42,16 @@ async function objectsBehaveLikeMap(context: Context): Promise<void> {
     context.notApplicable("the backend does not come from createObjectStoreBackend");
   const objects = new Objects(inner);
   const random = new Random(context.seed);
-  await bytesAreKept(objects, random, inner.maxObjectBytes ?? Infinity);
+  // Clients split large objects into parts, commonly from 5 MiB.
+  const large = Math.max(300_000, Math.min(6_000_000, context.capabilities.maxBodyBytes));
+  await bytesAreKept(objects, random, Math.min(large, inner.maxObjectBytes ?? Infinity));
   await oneCreateWins(objects, random);
   const isSmall = context.size === "minimal";
   await pagesAreComplete(objects, isSmall ? 40 : manyKeys);
 }
 
 async function bytesAreKept(objects: Objects, random: Random, maxBytes: number): Promise<void> {
-  for (const size of [1, 1_000, Math.min(maxBytes, 300_000)]) {
+  for (const size of [1, 1_000, maxBytes]) {
     const key = `${prefix}size-${size}.`.padEnd(80, "z");
     // A view, because a driver that sends `bytes.buffer` would store its surroundings too.
     const bytes = random.bytes(size + 2).subarray(1, size + 1);

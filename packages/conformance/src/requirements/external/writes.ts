@@ -34,7 +34,6 @@ import {
 import { allOf } from "../applicability.ts";
 import { externalMust, mustOf } from "../chapters.ts";
 import {
-  canDisconnect,
   declares,
   hasHook,
   supportsAnyPrecondition,
@@ -106,7 +105,11 @@ export const externalWriteRequirements: readonly Requirement[] = [
     why: "A controller that sees only its own writes works against every other client.",
     fix: "Follow the system's changes. For linearizable reads, get the system's current position before each read and wait for it (a Driver's `sync`).",
     cost: "basic",
-    check: scenarioNeeding("outside", ...repeat(3, writeExternally({ count: 8 }))),
+    check: scenarioNeeding(
+      "outside",
+      ...repeat(3, writeExternally({ count: 8 })),
+      floodExternally({ count: 60 }),
+    ),
   }),
   externalMust({
     id: "EXT-002",
@@ -206,10 +209,10 @@ export const externalWriteRequirements: readonly Requirement[] = [
   externalMust({
     id: "EXT-015",
     title:
-      "If the system discards its change history while a handle is disconnected, the handle still shows every change after it reconnects. Its watches deliver those changes, reset, or reject with `unavailable` or `timeout`.",
+      "If the system discards its change history while a handle is behind or disconnected, the handle still shows every change afterwards. Its watches deliver those changes, reset, or reject with `unavailable` or `timeout`.",
     why: "A trimmed log or stream often continues silently from its oldest remaining entry, which leaves the handle's cache wrong permanently.",
     fix: 'In `changes`, check that the history still reaches back to `from`. If it does not, yield a `{ type: "gap" }` event, so that the SDK reloads.',
-    appliesTo: allOf(hasHook("compact"), canDisconnect),
+    appliesTo: hasHook("compact"),
     handles: 3,
     cost: "basic",
     reliesOn: ["DUR-025", "EXT-014"],

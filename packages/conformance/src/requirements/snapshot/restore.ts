@@ -121,6 +121,10 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
       reopen(),
       restoreWhileReading({ count: 6 }),
       reopen(),
+      // An empty restore after another shows what a driver has kept from the first.
+      restoreShuffled({ count: 2 }),
+      restoreLastSnapshot(),
+      reopen(),
     ),
   }),
   snapshotMust({

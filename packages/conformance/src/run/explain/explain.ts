@@ -25,6 +25,11 @@ type Symptom = Pick<Finding, "message" | "error" | "isTimeLimit">;
 /** One mistake can fail dozens of checks, so only the first failure with each cause is reduced. */
 const reductions = new WeakMap<CheckSettings, Map<string, ReturnType<typeof reduce>>>();
 
+/** A check waits for this before it starts, so that replays have the machine to themselves. */
+export async function replaysEnded(settings: CheckSettings): Promise<void> {
+  await Promise.allSettled([...(reductions.get(settings)?.values() ?? [])]);
+}
+
 /** Never rejects. Call it once the check's stores are closed, because it may open others. */
 export async function explain(
   finding: Finding,

@@ -126,12 +126,15 @@ export function compactWhileDisconnected({
   return sizedStep(externalWrites, async (scenario, random, size) => {
     const [place] = scenario.population.places;
     const refs = Array.from({ length: size }, (_, i) => ({ ...place, name: `compacted-${i}` }));
+    // A handle that polls falls behind even if its connection cannot be broken.
+    const { endpoint, disconnect } = scenario.context.subject;
+    const canDisconnect = endpoint !== undefined || disconnect !== undefined;
     scenario.record(
-      `break the connection; another client writes or removes ${plural(size, "resource")}; discard the change history with compact(); another client writes once more; allow reconnecting`,
+      `${canDisconnect ? "while the connection is broken, " : ""}another client writes or removes ${plural(size, "resource")}; discard the change history with compact(); another client writes once more`,
     );
     await scenario.writeAll(scenario.plan(random, refs, 0));
     await scenario.watches.settle();
-    const reconnect = await scenario.instance.disconnect();
+    const reconnect = canDisconnect ? await scenario.instance.disconnect() : undefined;
     try {
       await scenario.renewExternalWriter();
       await externalWriteAll(scenario, scenario.plan(random, refs, 0.5));
@@ -150,7 +153,7 @@ export function compactWhileDisconnected({
     }
     if (reconnect === undefined)
       scenario.notes.add(
-        "disconnect() returns no function, so the handle may have reconnected before the history was compacted",
+        "the subject cannot keep a handle disconnected, so it may have caught up before the history was compacted",
       );
     await waitForReconnect(scenario);
     scenario.record("read what the other client wrote before the compaction");
