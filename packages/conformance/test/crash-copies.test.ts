@@ -33,6 +33,19 @@ test.each([
   expect(copied.map((path) => basename(path)).sort()).toEqual(["a", "b", "file", "moved"]);
 });
 
+test("a file that the hook leaves out may keep changing", async () => {
+  const crash: Subject["crash"] = ({ directory }, survivor) => {
+    const filter = (path: string): boolean => {
+      writeFileSync(join(directory, "LOG"), "a line\n", { flag: "a" });
+      return basename(path) !== "LOG";
+    };
+    cpSync(directory, survivor.directory, { recursive: true, filter });
+    return correct.open(survivor);
+  };
+  const report = await runOne(async (store) => void (await store.crash()), { ...correct, crash });
+  expect(report.status).toBe("passed");
+});
+
 const crashing = requirements.filter(({ id }) => ["CORE-102", "CORE-103", "DUR-003"].includes(id));
 
 test("a copy that fails is inconclusive, and names the hook", async () => {

@@ -144,7 +144,7 @@ test.for<[Source, string, string, string, RegExp]>([
 test("a first open that fails names the method, the key and the rule", async () => {
   const subject = await plant(scratch(), "objects", '"ENOENT", readFile', '"EIO", readFile');
   await expect(runAll(requirements, subject)).rejects.toThrow(
-    /`get` of "engenho-format" threw ENOENT.*so it must return undefined$/,
+    /`get` of "engenho-format" threw ENOENT.*if that error means a missing key, return undefined instead$/,
   );
 });
 
@@ -295,6 +295,27 @@ test("deliberate damage is not blamed on the driver", async () => {
   expect(report.explanation).toBeUndefined();
 });
 
+test("a call that hangs is named", async () => {
+  let loads = 0;
+  const subject = onMap((entries, inner) => ({
+    load: () => (entries.size > 0 && ++loads ? new Promise(() => {}) : inner.load()),
+  }));
+  const report = await runOne(crashAfter("a"), subject, { timeoutMs: 500, repeatFailures: false });
+  expect(report.explanation?.summary).toBe("`load` did not settle");
+  expect(loads).toBe(1);
+});
+
+test("replays stop at a store that cannot be removed", async () => {
+  const cleanup = vi.fn<() => Promise<void>>(() => Promise.reject(new Error("permission denied")));
+  await runOne(
+    crashAfter("a", "a", "a", "a"),
+    { ...ignoresExisting, cleanup },
+    { repeatFailures: false },
+  );
+  // The first open, the check's store, its image and one replay.
+  expect(cleanup).toHaveBeenCalledTimes(4);
+});
+
 test("a disagreement does not fail a check", async () => {
   const report = await runOne(
     (context) => crashAfter("a", "a")(context).catch(() => {}),
@@ -335,7 +356,9 @@ test("one mistake is one group, which comes first in every format", async () => 
 });
 
 test("a secret in the driver's error is masked", async () => {
-  const subject = onMap(() => ({ put: () => Promise.reject(new Error("hunter2secret is wrong")) }));
+  const subject = onMap(() => ({
+    put: () => Promise.reject(new Error(`hunter2secret is wrong${" hunter2secret".repeat(20)}`)),
+  }));
   protectAddress("map://shop:hunter2secret@localhost/shop");
   const check = requirement("T-1", async ({ backend }) => void (await apply(backend, "a")));
   const json = JSON.stringify(redactReport(await runSuite([subject], [check])));

@@ -1,12 +1,13 @@
 /** Builds a subject from a plugin's `testing` member. */
 
-import type {
-  BackendPlugin,
-  PluginTesting,
-  ResourceRef,
-  StoreBackend,
-  StoreLocation,
-  TcpEndpoint,
+import {
+  BackendError,
+  type BackendPlugin,
+  type PluginTesting,
+  type ResourceRef,
+  type StoreBackend,
+  type StoreLocation,
+  type TcpEndpoint,
 } from "@engenho/sdk";
 import { CannotRunError } from "./cannot-run-error.ts";
 import { CopyError } from "./copy-error.ts";
@@ -95,7 +96,8 @@ export async function scratchSubject(target: PluginTarget): Promise<PlacedSubjec
     try {
       await testing.copy?.(from, testing.scratch(address, storeName(survivor)));
     } catch (cause) {
-      throw new CopyError(cause);
+      // The hook of an object store reads through the backend's own methods.
+      throw BackendError.is(cause, "corrupt") ? cause : new CopyError(cause);
     }
     return await open(survivor);
   };

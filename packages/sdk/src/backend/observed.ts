@@ -6,8 +6,11 @@
 /** A registered symbol, because a plugin may bring its own copy of this package. */
 const observerKey = Symbol.for("engenho.observeAuthor.v1");
 
-/** The interfaces that authors implement. `pages` sends a program's paged requests. */
-type Role = "driver" | "log" | "writeMany" | "objects" | "pages";
+/**
+ * The interfaces that authors implement, and two functions of the SDK. `pages` sends a program's
+ * paged requests, and `polledChanges` tells whether a driver still reads its log directly.
+ */
+type Role = "driver" | "log" | "writeMany" | "objects" | "pages" | "polledChanges";
 
 type Observer = <Code>(role: Role, code: Code) => Code;
 

@@ -55,10 +55,17 @@ export function copyDirectory(from: string, to: string): void {
 /**
  * Repeats a copy until `from` has not changed during it. Skipping a file that has vanished would
  * not do: after a rename, the copy could lack both of its names.
+ *
+ * @param skipped The absolute paths that the copy leaves out, which may change. It can add to them.
  */
-export function repeatUntilUnchanged(from: string, to: string, copy: () => void): void {
+export function repeatUntilUnchanged(
+  from: string,
+  to: string,
+  copy: () => void,
+  skipped?: ReadonlySet<string>,
+): void {
   const existing = versionsBelow(to);
-  const fingerprint = (): string => JSON.stringify([...versionsBelow(from)]);
+  const fingerprint = (): string => JSON.stringify([...versionsBelow(resolve(from), skipped)]);
   const deadline = performance.now() + settleMs;
   let failedAt: string | undefined;
   do {
@@ -106,9 +113,10 @@ function setModified(path: string, mtimeNs: bigint): void {
 }
 
 /** For the root and each path below it, a text that changes when the file does. */
-function versionsBelow(root: string): Map<string, string> {
+function versionsBelow(root: string, skipped?: ReadonlySet<string>): Map<string, string> {
   const versions = new Map<string, string>();
   const visit = (path: string): void => {
+    if (skipped?.has(path) === true) return;
     try {
       const stats = (path === root ? statSync : lstatSync)(path, { bigint: true });
       versions.set(path, `${stats.ino} ${stats.size} ${stats.mtimeNs}`);

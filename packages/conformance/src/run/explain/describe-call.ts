@@ -1,6 +1,7 @@
 /** Formats one call of the author's code, with the parts of its result that are in question. */
 
 import { BackendError } from "@engenho/sdk";
+import { visible } from "@engenho/sdk/internal";
 import { plural } from "../../checks/scenarios/plural.ts";
 import type { DriverCall, Item, LogEvent, Reply } from "../../stores/driver-calls/driver-call.ts";
 import type { Disagreement } from "./disagreement.ts";
@@ -50,24 +51,25 @@ function argumentsOf(call: DriverCall, found: Disagreement): string[] {
 
 function resultOf(call: DriverCall, found: Disagreement): string {
   const { method, thrown, reply = {}, events, end } = call;
-  if (thrown !== undefined && found.event === undefined) return errorOf(thrown.error);
+  if (thrown !== undefined && found.event === undefined) return errorOf(thrown.error, found);
   if (events !== undefined) return someEvents(call, found);
-  if (thrown !== undefined) return errorOf(thrown.error);
+  if (thrown !== undefined) return errorOf(thrown.error, found);
   if (end === Infinity) return "still pending";
   if (method === "create") return showValue(reply.created);
   if (reply.keys !== undefined) return `${someKeys(reply.keys)}, more: ${reply.more}`;
   const fields = fieldsOf(reply, found);
   if (call.found === undefined) return fields.join(", ") || "ok";
   if (method !== "load") return call.found.flatMap(valueOf).join(", ") || "undefined";
-  const damage = reply.damage === undefined ? [] : [`damaged: ${showValue(reply.damage)}`];
+  const damage = reply.damage === undefined ? [] : [`damaged: ${visible(reply.damage)}`];
   return [...fields, someItems(call.found, found), ...damage].join(", ");
 }
 
-function errorOf(error: unknown): string {
+/** Free text is never shortened, because a part of a secret would not be masked. */
+function errorOf(error: unknown, { summary }: Disagreement): string {
   if (BackendError.is(error, "conflict")) return "conflict";
   const text = describeError(error);
   const outcome = BackendError.is(error) ? `, outcome ${error.outcome}` : "";
-  return `threw ${text.length > 120 ? `${text.slice(0, 119)}…` : text}${outcome}`;
+  return `threw ${summary.includes(text) ? "that error" : text}${outcome}`;
 }
 
 function valueOf({ content, revision }: Item): string[] {
@@ -121,7 +123,7 @@ function someEvents({ events = [], gap }: DriverCall, found: Disagreement): stri
     ...(from > 0 ? [`${from} earlier`] : []),
     ...events.slice(from, from + 3).map(describe),
     ...(events.length > from + 3 ? [`${events.length - from - 3} later`] : []),
-    ...(gap === undefined ? [] : [`gap: ${showValue(gap)}`]),
+    ...(gap === undefined ? [] : [`gap: ${visible(gap)}`]),
   ];
   return parts.join("; ") || "nothing";
 }

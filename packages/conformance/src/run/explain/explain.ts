@@ -14,7 +14,7 @@ import { callLines } from "./call-lines.ts";
 import { firstDisagreement } from "./compare.ts";
 import { describeHook } from "./describe-call.ts";
 import { type Disagreement, timeOf } from "./disagreement.ts";
-import { findGap, findStall } from "./interruptions.ts";
+import { findGap, findHang, findStall } from "./interruptions.ts";
 import { isFault, Model } from "./model.ts";
 import { type Proof, reduce } from "./reduce.ts";
 import type { ReplayTarget } from "./replay.ts";
@@ -106,7 +106,7 @@ export function prove(
     causeChain(error).some((each) => BackendError.is(each) && each.timeLimit === "feedTimeoutMs");
   if (Math.min(model.firstFaultAt, model.endsAt) < Infinity) return undefined;
   const broken = lastStreamError(model.calls);
-  const silence = broken === undefined ? findStall(model) : thrownBy(broken);
+  const silence = findHang(model) ?? (broken === undefined ? findStall(model) : thrownBy(broken));
   const gap = /\breset/.test(message) ? findGap(model) : undefined;
   const found = hasWaited ? (silence ?? gap) : gap;
   return found && { found, history };
@@ -122,10 +122,10 @@ function withRule(model: Model, found: Disagreement): Disagreement {
   const isMissing = states.some((versions) => versions.every(({ content }) => !content));
   const exists = states.some((versions) => versions.every(({ content }) => content));
   const rules: Readonly<Record<string, string | false>> = {
-    get: isMissing && "the key does not exist, so it must return undefined",
-    read: isMissing && "the key does not exist, so it must return undefined",
-    create: exists && "the key exists, so it must return false",
-    remove: isMissing && expected === undefined && "a missing key is not an error",
+    get: isMissing && "if that error means a missing key, return undefined instead",
+    read: isMissing && "if that error means a missing key, return undefined instead",
+    create: exists && "if that error means an existing key, return false instead",
+    remove: isMissing && expected === undefined && "if that error means a missing key, ignore it",
   };
   const rule = end < model.endsAt && rules[method];
   return rule ? { ...found, summary: `${found.summary}; ${rule}` } : found;

@@ -1,22 +1,46 @@
-/** A stream may lag, and may have gaps. These explain only a check that failed for that reason. */
+/** Delays and gaps are allowed, so they explain only a check that failed because of one. */
 
+import { visible } from "@engenho/sdk/internal";
 import { hasResult } from "../../stores/driver-calls/driver-call.ts";
 import { isChange } from "./compare-positions.ts";
 import type { Disagreement } from "./disagreement.ts";
 import type { Model } from "./model.ts";
-import { methodOf, showValue } from "./words.ts";
+import { methodOf, nameOf } from "./words.ts";
 
 /** A log is unlikely to be trimmed on purpose while it has fewer records. */
 const fewRecords = 100;
 
+/** A handle that closes sooner after a call has not waited for its stream. */
+const shortestWaitMs = 1_000;
+
+/** Finds a call that has not settled, although its store has been closed since. */
+export function findHang({ calls }: Model): Disagreement | undefined {
+  const call = calls.find(({ handle, end, reply }) => handle && end === Infinity && !reply);
+  if (call === undefined) return undefined;
+  const item = call.written?.length === 1 ? call.written[0] : call.target;
+  const summary = `${methodOf(call)}${item ? ` of ${nameOf(item)}` : ""} did not settle`;
+  // A call that threw may have kept a lock.
+  const before = calls.findLast(({ handle, end }) => handle && end < call.start);
+  const failed = calls.findLast(({ handle, end, thrown }) => handle && thrown && end < call.start);
+  return { rule: "hang", summary, call, evidence: [failed, before] };
+}
+
 /** Finds a position that a handle has returned and its stream has not reached. */
 export function findStall(model: Model): Disagreement | undefined {
+  const byHandle = Map.groupBy(
+    model.calls.filter(({ events }) => events),
+    ({ handle }) => handle,
+  );
   for (const call of model.calls.filter(hasResult)) {
     const position = call.reply?.position;
-    const streams = model.calls.filter(({ handle, events }) => handle === call.handle && events);
+    const streams = byHandle.get(call.handle) ?? [];
     const stream = streams.at(-1);
     if (position === undefined || stream?.method !== "changes" || stream.thrown) continue;
     if (position <= (stream.events?.at(-1)?.position ?? (stream.argument as bigint))) continue;
+    const close = model.calls.find(
+      (each) => each.method === "close" && each.handle === call.handle,
+    );
+    if (close !== undefined && close.startedMs - call.startedMs < shortestWaitMs) continue;
     const write = model.calls.find((each) => each.written && each.reply?.position === position);
     const summary = `\`changes\` did not reach position ${position}, which ${methodOf(call)} had returned`;
     const lastActive = streams.findLast(({ events }) => events?.length);
@@ -33,7 +57,7 @@ export function findGap(model: Model): Disagreement | undefined {
   const until = Math.min(trimmed?.start ?? Infinity, changes[fewRecords]?.start ?? Infinity);
   for (const call of model.calls.filter((each) => hasResult(each) && each.end < until)) {
     if (call.gap !== undefined && until === Infinity) {
-      const summary = `\`changes\` reported a gap, although nothing had disturbed the store: ${showValue(call.gap)}`;
+      const summary = `\`changes\` reported a gap, although nothing had disturbed the store: ${visible(call.gap)}`;
       return { rule: "gap", summary, call, evidence: changes.slice(-2) };
     }
     if (call.method !== "readAfter") continue;

@@ -38,7 +38,14 @@ export async function reduce(
     passes = false;
     if (!hasTime()) return false;
     replays++;
-    const { record, isComplete } = await replay(target, plan, deadline - performance.now());
+    const { record, isComplete, isClean } = await replay(
+      target,
+      plan,
+      deadline - performance.now(),
+      signal,
+    );
+    // Each further replay would leave another store behind.
+    if (!isClean) replays = maxReplays;
     if (record === undefined) return false;
     const model = new Model(record, target.prepared.capabilities);
     const all = [firstDisagreement(model) ?? [], failedCalls(model.calls).map(thrownBy)].flat();

@@ -1,5 +1,6 @@
 /** Repeats a record's writes on a new store, without any fault. */
 
+import { aborted } from "node:util";
 import { type Capabilities, decodeEnvelope, encodeSnapshot, type StoreBackend } from "@engenho/sdk";
 import { formatsOf } from "../../checks/fixtures/kind-capabilities.ts";
 import { auditOf } from "../../checks/scenarios/steps/driver-audit.ts";
@@ -14,6 +15,9 @@ import { settleWithin } from "../../stores/timing/deadline.ts";
 import type { Subject } from "../../subject/subject.ts";
 import { crashHooks } from "./model.ts";
 
+/** How long each `close` and `cleanup` of a replay may hang. */
+const closingMs = 10_000;
+
 /** Where to replay. */
 export interface ReplayTarget {
   readonly prepared: { readonly subject: Subject; readonly capabilities: Capabilities };
@@ -26,6 +30,8 @@ export interface Replayed {
   readonly record: CallRecord | undefined;
   /** Whether every step and the final read succeeded. */
   readonly isComplete: boolean;
+  /** Whether its store was closed and removed. */
+  readonly isClean: boolean;
 }
 
 /** Which writes and reopens to repeat. */
@@ -54,24 +60,23 @@ export async function replay(
   { prepared, settings, id }: ReplayTarget,
   plan: Plan,
   limitMs: number,
+  signal: AbortSignal,
 ): Promise<Replayed> {
   const scope = createScope(id, settings);
   const calls = new CallLog();
   const stores = new OpenStores(prepared.subject, { ...settings, keep: false }, { calls });
-  const ending = await runInScope(scope, async () => {
+  const boundMs = Math.min(settings.timeoutMs, closingMs);
+  return await runInScope(scope, async () => {
     const running = runSteps(prepared, stores, plan).catch(() => false);
-    const result = await settleWithin(running, limitMs);
-    calls.history.position.store?.driverCalls.endComparison();
-    await stores.stopOpening(settings.timeoutMs);
-    await stores.close(settings.timeoutMs);
-    return result;
+    const ending = await settleWithin(Promise.race([running, aborted(signal, scope)]), limitMs);
+    const record = calls.history.position.store?.driverCalls;
+    record?.endComparison();
+    await stores.stopOpening(boundMs);
+    const { problems, late } = await stores.close(boundMs);
+    const isClean = [...problems, ...late, ...(await stores.remove())].length === 0;
+    forgetHandles(scope);
+    return { record, isComplete: ending === true, isClean };
   });
-  forgetHandles(scope);
-  await stores.remove();
-  return {
-    record: calls.history.position.store?.driverCalls,
-    isComplete: ending === true,
-  };
 }
 
 async function runSteps(

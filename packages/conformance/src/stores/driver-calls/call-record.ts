@@ -55,7 +55,14 @@ export class CallRecord {
   }
 
   start(method: string, args: CallArguments, handle?: Handle): DriverCall {
-    const call = { method, ...args, ...(handle && { handle }), start: tick(), end: Infinity };
+    const call = {
+      method,
+      start: tick(),
+      end: Infinity,
+      startedMs: performance.now(),
+      ...args,
+      ...(handle && { handle }),
+    };
     if (this.isComplete) this.calls.push(call);
     else if (handle === undefined) this.#keepLater(call);
     this.grow(1 + (args.written?.length ?? 0));

@@ -61,6 +61,8 @@ export interface DriverCall {
   /** Logical time. A call that is in flight ends at Infinity. */
   readonly start: number;
   end: number;
+  /** When it began, by `performance.now`. */
+  readonly startedMs: number;
   /** What it was asked to write or remove. */
   readonly written?: readonly Item[];
   /** The one key that it was asked about. */

@@ -33,6 +33,8 @@ export type SendPage = (
 ) => unknown;
 
 export class HandleRecorder {
+  /** The `changes` that `withPolling` has made. */
+  polledChanges: unknown;
   readonly #record: CallRecord;
   readonly #handle: Handle = {
     isFollowed: false,
@@ -49,6 +51,9 @@ export class HandleRecorder {
 
   driver(driver: Driver): Driver {
     this.#handle.isFollowed = driver.changes !== undefined;
+    // A layer between the log and the driver may translate keys, bytes and positions.
+    if (this.#handle.isPolled && driver.changes !== this.polledChanges)
+      this.#record.endComparison();
     const stream: Interceptors<Driver> = {
       changes: (invoke, from, signal) => this.#changes(invoke, from, signal),
       sync: (invoke, signal) =>
@@ -232,7 +237,7 @@ export class HandleRecorder {
     const onResult = (result: IteratorResult<FeedEvent>): void =>
       this.#record.capture(call, () => {
         if (result.done === true || this.#isAbandoned(signal)) return;
-        if (result.value.type === "gap") call.gap = result.value.reason;
+        if (result.value.type === "gap") call.gap = result.value.reason ?? "no reason given";
         else call.events?.push(this.#eventOf(result.value));
       });
     const onError = (error: unknown): void => {

@@ -63,9 +63,13 @@ function observe(opening: Opening, role: string, code: unknown): unknown {
   if (opening.isOver || Object(code) !== code) return code;
   if (role === "log") return recorder.log(code as PolledLog);
   if (role === "writeMany") return recorder.writeMany(code as WriteMany);
+  if (role === "polledChanges") return (recorder.polledChanges = code);
   if (role === "pages") return recorder.pages(code as SendPage);
+  // A later SDK may have more roles.
+  if (role !== "driver" && role !== "objects") return code;
   opening.recorder = new HandleRecorder(record);
   if (++opening.drivers > 1) record.endsAt = 0;
-  if (role === "driver") return recorder.driver(code as Driver);
-  return role === "objects" ? recorder.objects(code as ObjectStore) : code;
+  return role === "driver"
+    ? recorder.driver(code as Driver)
+    : recorder.objects(code as ObjectStore);
 }

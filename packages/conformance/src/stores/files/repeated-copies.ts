@@ -5,8 +5,11 @@
 
 import fs from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
+import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
+import { BackendError } from "@engenho/sdk";
 import { repeatUntilUnchanged } from "@engenho/sdk/internal";
+import { CopyError } from "../../subject/copy-error.ts";
 
 let isInstalled = false;
 let isInHook = false;
@@ -29,8 +32,19 @@ function install(): void {
   fs.cpSync = (from, to, options) => {
     if (!isInHook) return cpSync(from, to, options);
     // With a filter, Node walks the tree in JavaScript, where any failure can be caught.
-    const filter = options?.filter ?? (() => true);
-    repeatUntilUnchanged(pathOf(from), pathOf(to), () => cpSync(from, to, { ...options, filter }));
+    const skipped = new Set<string>();
+    const filter = (source: string, target: string): boolean => {
+      const isCopied = options?.filter === undefined || options.filter(source, target);
+      if (!isCopied) skipped.add(resolve(source));
+      return isCopied;
+    };
+    const copy = (): void => cpSync(from, to, { ...options, filter });
+    try {
+      repeatUntilUnchanged(pathOf(from), pathOf(to), copy, skipped);
+    } catch (error) {
+      // A hook may handle Node's own errors.
+      throw BackendError.is(error) ? new CopyError(error) : error;
+    }
   };
   syncBuiltinESMExports();
   isInstalled = true;

@@ -36,7 +36,7 @@ export function withPolling(driver: Driver, log: PolledLog): PollingDriver {
   const wake = (): void => follower.wake();
 
   const inner = copyDriver(driver);
-  inner.changes = (from, signal) => follower.poller.connect(from, signal);
+  inner.changes = observed("polledChanges", follower.poller.connect.bind(follower.poller));
   inner.sync = (signal) => follower.sync(signal);
   checkDriver(inner);
   const replaceAll = inner.replaceAll?.bind(inner);
