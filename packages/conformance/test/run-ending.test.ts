@@ -14,9 +14,11 @@ import { fakeSubject, requirement } from "./support/fake-backend.ts";
 
 const { paint } = createTerminal(process.stdout, { NO_COLOR: "1" });
 
-test("a failure is headed by the requirement that it violates", async () => {
+test("an unexplained failure is headed by the requirement that it violates", async () => {
   const forgetful = remote(() => ({ readRows: async () => [] }), { isExclusive: true })(() => {});
   const report = await runSuite([forgetful], requirements, { ids: ["CORE-106"] });
+  for (const each of report.subjects[0]?.requirements ?? [])
+    Reflect.deleteProperty(each, "explanation");
   const [cited] = /CORE-\d+/.exec(report.subjects[0]?.requirements[0]?.message ?? "") ?? [];
   expect(cited).toBe("CORE-070");
   const text = summaryLines(report, { paint, reportPath: undefined }).join("\n");
