@@ -135,6 +135,13 @@ test.for<[Source, string, string, string, RegExp]>([
     "CORE-100",
     /^`load` did not return .*page 1: .*next: null/s,
   ],
+  [
+    "program",
+    "self.staged += entries",
+    "self.staged = entries",
+    "SNAP-014",
+    /which `replaceAll` had stored.*page 2: .*first: false/s,
+  ],
 ])("in the %s, %s becomes %s", async ([source, right, wrong, id, expected]) => {
   const subject = await plant(scratch(), source, right, wrong);
   const report = await runAll(requirements, subject, { ids: [id], thoroughSeconds: 1 });

@@ -47,6 +47,14 @@ export const fileMutants: readonly Mutant[] = [
     make: logFile("removes-before-rename"),
   },
   {
+    id: "file-appends-to-torn-line",
+    title: "appends to the torn end of its log",
+    breaks: ["DUR-027"],
+    mayFail: ["DUR-026"],
+    says: /data.log was cut in half .* accepted an apply, but its next open failed/,
+    make: logFile("appends-to-torn-line"),
+  },
+  {
     id: "file-ignores-parse-error",
     title: "starts empty if its file cannot be parsed",
     breaks: ["DUR-027"],

@@ -20,6 +20,7 @@ export type LogBug =
   | "none"
   | `rewrites-in-place-on-${Occasion}`
   | "removes-before-rename"
+  | "appends-to-torn-line"
   | "ignores-parse-error"
   | "ignores-read-error";
 
@@ -68,6 +69,7 @@ export async function openLog(directory: string, bug: LogBug): Promise<StoreBack
     else live.set(referenceKey(line.ref), line);
   };
   const compact = (occasion: Occasion): void => {
+    if (bug === "appends-to-torn-line") return;
     const text = [...live.values()].map((line) => `${JSON.stringify(line)}\n`).join("");
     appended = 0;
     if (bug === `rewrites-in-place-on-${occasion}`) return fs.writeFileSync(path, text);

@@ -243,7 +243,9 @@ function untestedSummary(
 function runLimits(report: Report): string[] {
   const lines: string[] = [];
   const size = describeSize(report);
-  if (size !== describeSize({ full: false })) lines.push(`Ran at: ${size}`);
+  // The last line names a smoke run.
+  if (size !== describeSize({ full: false }) && report.selection.smoke !== true)
+    lines.push(`Ran at: ${size}`);
   const { skipped } = report.selection;
   if (skipped !== undefined) lines.push(`Left out by --skip: ${skipped.join(", ")}`);
   const stopped = stoppedWords(report);

@@ -42,7 +42,8 @@ export function scenarioNeeding(
   return withOwnStores(async (context) => {
     if (hook === "outside") {
       if (context.subject.outside === undefined) requireSecondHandle(context);
-    } else if (context.subject[hook] === undefined) context.skip(`the subject has no ${hook}()`);
+    } else if (context.subject[hook] === undefined)
+      context.skip(`the subject has no ${hook === "damage" ? "damage.truncate" : hook}()`);
     else if (context.subject.reopen === undefined) context.skip("the subject has no reopen()");
     else if (hook === "cutPower" && context.subject.crash === undefined)
       context.skip("the subject has no crash()");

@@ -223,7 +223,7 @@ export const knownBugs: Readonly<Record<string, readonly string[]>> = {
   "DUR-024": ["acknowledges a write when an earlier flush completes","includes the leftovers of an interrupted restore in the next restore","brings back resources that a restore removed when it compacts","drops corrupt entries when it compacts","stays open after a delete hits a system failure"],
   "DUR-025": ["loads delete markers as entries","starts following from its newest row, which may be older than the trimmed log"],
   "DUR-026": ["compacts its file in place when it opens","compacts its file in place when it recovers from a crash","compacts its file in place after many writes","compacts its file in place when it is idle","compacts its file in place when it closes","removes its file before it renames the new one into place"],
-  "DUR-027": ["starts empty if its file cannot be parsed","starts empty if its file cannot be read"],
+  "DUR-027": ["appends to the torn end of its log","starts empty if its file cannot be parsed","starts empty if its file cannot be read"],
   "EXT-001": ["caches lists until its own next write","counts only the resources that it created and deleted itself"],
   "EXT-002": ["keeps the revision when another client replaces the body","restarts a resource's revisions when another client recreates it"],
   "EXT-003": ["caches its snapshot until its own next write"],

@@ -188,6 +188,7 @@ async function stateSurvivesReopen(context: Context): Promise<void> {
   await scenario(
     applyOtherEncodings(),
     reopen(),
+    verifyAll(),
     applyMany({ count: 6 }),
     replaceAll(),
     deleteMany({ count: 2 }),

@@ -10,6 +10,7 @@ import {
   applySimilarReferences,
   crashAndRecover,
   crashDuringAtomicRestore,
+  deleteMany,
   deleteOne,
   moveToNewStore,
   optional,
@@ -25,13 +26,14 @@ import {
   scenario,
   scenarioNeeding,
   takeSnapshot,
+  verifyAll,
   writeDuringRestore,
   writeEveryFormat,
   writeRandomly,
 } from "../../checks/scenarios/index.ts";
 import { paces } from "../../checks/scenarios/pause.ts";
 import { isQuick } from "../../stores/check-settings.ts";
-import type { Context } from "../../stores/context.ts";
+import { type Context, withOwnStores } from "../../stores/context.ts";
 import { allOf, anyOf, condition } from "../applicability.ts";
 import { snapshotMust } from "../chapters.ts";
 import {
@@ -115,17 +117,7 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
     appliesTo: allOf(supportsRestore, isDurable),
     cost: "basic",
     reliesOn: ["CORE-100"],
-    check: scenarioNeeding(
-      "reopen",
-      applyAll(),
-      reopen(),
-      restoreWhileReading({ count: 6 }),
-      reopen(),
-      // An empty restore after another shows what a driver has kept from the first.
-      restoreShuffled({ count: 2 }),
-      restoreLastSnapshot(),
-      reopen(),
-    ),
+    check: withOwnStores(restoresAreStored),
   }),
   snapshotMust({
     id: "SNAP-016",
@@ -251,4 +243,25 @@ async function samplesTravel(context: Context): Promise<void> {
   const { backend } = await context.openAnother();
   await backend.restore(await context.backend.snapshot());
   await assertSamples(backend, samples, " in the other store");
+}
+
+async function restoresAreStored(context: Context): Promise<void> {
+  // An atomic restore is one large transaction, or a new file that later writes go to.
+  const count = context.capabilities.restore === "atomic" && context.size !== "minimal" ? 130 : 2;
+  await scenarioNeeding(
+    "reopen",
+    applyAll(),
+    reopen(),
+    restoreWhileReading({ count: 6 }),
+    reopen(),
+    verifyAll(),
+    restoreShuffled({ count }),
+    deleteMany({ count }),
+    reopen(),
+    verifyAll(),
+    // An empty restore after another shows what a driver has kept from the first.
+    restoreShuffled({ count: 2 }),
+    restoreLastSnapshot(),
+    reopen(),
+  )(context);
 }

@@ -1,5 +1,6 @@
 /** Chooses and numbers the calls that prove a disagreement. */
 
+import { BackendError } from "@engenho/sdk";
 import { plural } from "../../checks/scenarios/plural.ts";
 import { type DriverCall, overlaps } from "../../stores/driver-calls/driver-call.ts";
 import { describeCall, describeHook, describePages } from "./describe-call.ts";
@@ -68,7 +69,8 @@ function choose(
   // A key that has vanished may have been removed together with others.
   const removals = writes.filter(({ method, start }) => method === "remove" && start > last.start);
   const chosen = new Set([
-    ...ofKey.slice(-shownCalls),
+    // A conflict has changed nothing, unless it is part of the evidence.
+    ...ofKey.filter(({ thrown }) => !BackendError.is(thrown?.error, "conflict")).slice(-shownCalls),
     ...(areAllRelevant ? writes : beside.slice(0, 2)),
     ...(found.rule === "missing" ? removals.slice(-2) : []),
     ...evidence.flatMap((call) => call ?? []),

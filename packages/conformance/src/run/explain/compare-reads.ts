@@ -7,7 +7,8 @@ import { methodOf, nameOf, showValue } from "./words.ts";
 import { compareValue } from "./wrong-value.ts";
 
 export function* compareReads(model: Model): Generator<Disagreement> {
-  const { keys } = model;
+  // In order, so that of the keys which a page lacks, the first is reported.
+  const keys = model.keys.toSorted((a, b) => (a.key < b.key ? -1 : 1));
   for (const call of model.calls.filter(hasResult)) {
     if (call.method === "list") yield* compareList(model, call, keys);
     if (call.found === undefined) continue;

@@ -43,7 +43,11 @@ function traceValue(
 
   if (content === undefined) {
     const verb = call.events !== undefined ? "reported the removal of" : "did not return";
-    return { rule: "missing", summary: `${reader} ${verb} ${name}, which ${writer} had stored` };
+    return {
+      rule: "missing",
+      summary: `${reader} ${verb} ${name}, which ${writer} had stored`,
+      evidence: source?.outcome === "refused" ? evidence : [],
+    };
   }
   if (source !== undefined && possible.includes(source)) {
     const verb = source.call?.reply?.revision === undefined ? "was given" : "returned";

@@ -43,7 +43,7 @@ const candidates: readonly Candidate[] = [
   },
   {
     hook: "endpoint or disconnect()",
-    untested: "recovery from a lost connection",
+    untested: "recovery from a lost connection or a failover",
     members: { disconnect: placeholder },
   },
   {

@@ -61,6 +61,8 @@ export interface Result {
   readonly images?: readonly KillImage[];
   /** Why the job did not finish. */
   readonly error?: string | undefined;
+  /** Set if the process ended without an answer. */
+  readonly hasDied?: true;
 }
 
 export type Reply = "loaded" | "progress" | Pick<Checkpoint, "helpers"> | Result;

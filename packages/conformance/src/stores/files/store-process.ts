@@ -48,7 +48,7 @@ export class StoreProcess {
     noteProgress();
     if (typeof result === "string" || job.type === "lifecycle") await this.stop();
     this.#signal.throwIfAborted();
-    return typeof result === "string" ? { error: result } : result;
+    return typeof result === "string" ? { error: result, hasDied: true } : result;
   }
 
   /** The next job gets a new process. */

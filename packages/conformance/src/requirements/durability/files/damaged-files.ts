@@ -6,7 +6,7 @@ import { isQuick } from "../../../stores/check-settings.ts";
 import type { Context } from "../../../stores/context.ts";
 import { accidents, cutInHalf } from "../../../stores/files/accidents.ts";
 import { type Image, type ImageEntry, readImage } from "../../../stores/files/image.ts";
-import type { Visit } from "../../../stores/files/messages.ts";
+import type { Result, Visit } from "../../../stores/files/messages.ts";
 import type { StoreProcess } from "../../../stores/files/store-process.ts";
 import { ExcusedTimeout } from "../../../stores/skip-signal.ts";
 import { resultTimeoutMs } from "../../../stores/timing/result-timeout.ts";
@@ -20,11 +20,15 @@ const leastKept = 1 / 4;
 /** More than locks and indexes take, and less than the resources of a filled store. */
 const leastDataBytes = 64 * 1_024;
 
+const addedName = "added";
+
 interface Outcome {
   /** Whether the store opened and listed its resources without an error. */
   readonly isAccepted: boolean;
   /** How it broke the requirement, if it did. */
   readonly violation?: string;
+  /** What became of a write that it had accepted, if the next open lacks it. */
+  readonly lostWrite?: string | undefined;
 }
 
 export async function damageIsNotMadeWorse(context: Context): Promise<void> {
@@ -40,9 +44,15 @@ export async function damageIsNotMadeWorse(context: Context): Promise<void> {
         if (isLog && accident.hitsStart) continue;
         const what = withoutMark(store, `${path} ${accident.text}`);
         const damaged: File = [path, { ...entry, ...accident.apply(entry.bytes) }];
-        const { isAccepted, violation } = await trials.run(damaged, what);
+        const { isAccepted, violation, lostWrite } = await trials.run(damaged, what);
         if (violation !== undefined) fail(`after ${what} in a closed store, ${violation}`);
-        if (accident === cutInHalf) isLog = isAccepted;
+        if (accident !== cutInHalf) continue;
+        isLog = isAccepted;
+        // After other damage, an engine without checksums cannot know where its write went.
+        if (lostWrite !== undefined)
+          fail(
+            `after ${what} in a closed store, it opened and accepted an apply, but ${lostWrite}`,
+          );
       }
     }
   });
@@ -58,7 +68,7 @@ class Trials {
 
   constructor(filled: FilledStore, child: StoreProcess) {
     const fixtures = fixturesOf(filled.store.backend);
-    const { format, body } = fixtures.manifest({ name: "added" });
+    const { format, body } = fixtures.manifest({ name: addedName });
     this.#filled = filled;
     this.#child = child;
     this.#reading = { type: "visit", kind: fixtures.kind, format: fixtures.format };
@@ -68,7 +78,7 @@ class Trials {
   async run(file: File, what: string): Promise<Outcome> {
     if (!this.#isProcessSound) await this.#renewProcess();
     const outcome = await this.#openDamaged(file, what);
-    if (outcome.violation === undefined) return outcome;
+    if ((outcome.violation ?? outcome.lostWrite) === undefined) return outcome;
     // A failure must not depend on what earlier cases left in the process.
     await this.#child.stop();
     return await this.#openDamaged(file, what);
@@ -93,8 +103,13 @@ class Trials {
     const damaged = new Map([...image, file]);
     await store.replaceFiles(damaged, what);
     let isAccepted = false;
+    let hasWritten = false;
+    let lostWrite: string | undefined;
     for (const ordinal of ["first", "second"]) {
-      const { names, error } = await this.#child.run(this.#writing, hangMs());
+      const result = await this.#child.run(this.#writing, hangMs());
+      const { names, error } = result;
+      if (hasWritten) lostWrite = lossOfWrite(result);
+      hasWritten = error === undefined;
       this.#isProcessSound = error === undefined;
       isAccepted ||= names !== undefined;
       const kept = names?.filter((name) => state.has(name)).length;
@@ -108,8 +123,14 @@ class Trials {
       const violation = `${loss}; after an apply and a close, ${rest} were overwritten or removed`;
       return { isAccepted, violation };
     }
-    return { isAccepted };
+    return { isAccepted, lostWrite };
   }
+}
+
+function lossOfWrite({ names, error, hasDied }: Result): string | undefined {
+  // A process that was killed may only have been slow.
+  if (hasDied === true || names?.includes(addedName) === true) return undefined;
+  return names === undefined ? `its next open failed: ${error}` : "its next open lacked that write";
 }
 
 /** An engine may loop forever on a damaged file. This ends it before the check times out. */

@@ -35,9 +35,9 @@ export const fileRequirements: readonly Requirement[] = [
   durabilityMust({
     id: "DUR-027",
     title:
-      "If a damaged file costs a store more than three quarters of its resources, the store either reports an error each time it is opened and listed, or keeps what is left of its files.",
+      "If a damaged file costs a store more than three quarters of its resources, the store either reports an error each time it is opened and listed, or keeps what is left of its files. A write that it accepts after dropping the torn end of a file survives a reopen.",
     why: "A store that takes a damaged file for a new store overwrites data that could have been recovered, and its clients see no error.",
-    fix: "Start empty only if the file does not exist (ENOENT). If it cannot be read or parsed, refuse to open. Check whether your library hides such errors.",
+    fix: "Start empty only if the file does not exist (ENOENT). If it cannot be read or parsed, refuse to open. Check whether your library hides such errors. Cut off exactly the torn record before you append to a log.",
     cost: "slow",
     reliesOn: ["CORE-100"],
     appliesTo: mayHaveFiles,
