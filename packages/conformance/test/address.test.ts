@@ -47,7 +47,7 @@ test("tests scratch stores in workers, and says what needs a subject file", asyn
   const args = ["--workers", "2", "--filter", "/^(CORE-(001|100|102)|DUR-012)$/"];
   const { status, stdout, stderr } = await run("none", args);
   expect(stderr).toBe("");
-  expect(stdout).toContain("except for checks that need a subject file");
+  expect(stdout).toContain("except for checks that need more hooks");
   expect(status).toBe(0);
   const { settings, subjects } = readReport();
   expect(settings?.workers).toBe(2);

@@ -1,16 +1,18 @@
 /** The tests of a store's files: what they accept, and which files they touch. */
 
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { spawn } from "node:child_process";
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, expect, onTestFinished, test, vi } from "vitest";
 import { logFile } from "../mutants/subjects/log-file.ts";
 import { requirements, type Subject } from "../src/index.ts";
+import { selectRequirements } from "../src/run/select-requirements.ts";
 import fragile from "./fixtures/killed/fragile-log.ts";
 import { durableMemory } from "./support/durable-memory.ts";
 import { runAll } from "./support/fake-backend.ts";
 
-const both = requirements.filter(({ id }) => ["DUR-026", "DUR-027"].includes(id));
+const both = selectRequirements(requirements, { filter: "DUR-026,DUR-027" });
 const damage = both.slice(1);
 
 async function resultsOf(suite: typeof both, subject: Subject, quick = true): Promise<string[]> {
@@ -30,6 +32,39 @@ test.each(["crashes", "hangs", "moves it aside"])(
   async (reaction) => {
     vi.stubEnv("ON_DAMAGE", reaction);
     expect(await resultsOf(damage, fragile)).toEqual(["passed"]);
+  },
+);
+
+test.runIf(process.platform === "linux")(
+  "a child that hangs ends when the suite is killed",
+  async () => {
+    const directory = mkdtempSync(join(tmpdir(), "store-files-"));
+    onTestFinished(() => rmSync(directory, { recursive: true }));
+    const pidFile = join(directory, "pid");
+    const args = [
+      "../src/cli/bin.ts",
+      "fixtures/killed/fragile-log.ts",
+      "--quick",
+      "--filter=DUR-027",
+    ];
+    const env = {
+      ...process.env,
+      ON_DAMAGE: "hangs",
+      PID_FILE: pidFile,
+      TMPDIR: directory,
+      XDG_CACHE_HOME: directory,
+    };
+    const suite = spawn(process.execPath, ["--conditions=@engenho/source", ...args], {
+      cwd: import.meta.dirname,
+      env,
+      stdio: "ignore",
+    });
+    onTestFinished(() => void suite.kill("SIGKILL"));
+    await expect.poll(() => readFileSync(pidFile, "utf8"), { timeout: 60_000 }).toMatch(/\d/);
+    suite.kill("SIGKILL");
+    // A process that has ended has no such link, even before it is reaped.
+    const link = `/proc/${readFileSync(pidFile, "utf8")}/exe`;
+    await expect.poll(() => existsSync(link), { timeout: 30_000 }).toBe(false);
   },
 );
 

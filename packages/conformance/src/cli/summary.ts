@@ -149,7 +149,9 @@ function keptStores(report: Report, subject: SubjectReport): string[] {
 }
 
 /** Names entries that cover all of these failures, and prefers their headlines. */
-function acceptAdvice({ command }: Report, groups: readonly FailureGroup[]): string[] {
+function acceptAdvice({ command, stopped }: Report, groups: readonly FailureGroup[]): string[] {
+  // The checks that did not run may need other entries.
+  if (stopped !== undefined) return [];
   const members = groups.flatMap(({ first, others }) => [first, ...others]);
   const failures = members.filter((each) => decides(each) && each.unexpectedPass !== true);
   const leading = failures.filter(({ id }) => groups.some((each) => each.headline?.id === id));

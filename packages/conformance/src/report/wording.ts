@@ -52,7 +52,7 @@ export function verdictOf(report: Report): StatedVerdict {
     incomplete: `Not conformant${scope}`,
     "known-failures": `Partial${scope}, with ${isOnlyKnown ? "only" : "inconclusive checks and"} known failures`,
     inconclusive: `Inconclusive${scope}`,
-    "needs-subject-file": `Conformant${scope}, except for checks that need a subject file`,
+    "needs-subject-file": `Conformant${scope}, except for checks that need more hooks`,
     conformant: `Conformant${scope}`,
   };
   const named = report.subjects.filter((subject) => {

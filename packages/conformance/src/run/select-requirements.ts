@@ -10,7 +10,8 @@ export interface Selection {
   /** Only requirements of these profiles. */
   readonly profiles?: readonly Profile[] | undefined;
   /**
-   * Text to find in the id or title, ignoring case, or a regular expression such as `/^CORE-01/`.
+   * Text to find in the id or title, ignoring case, a regular expression such as `/^CORE-01/`, or
+   * several ids joined by commas.
    */
   readonly filter?: string | undefined;
   /** Leaves out requirements that match any of these patterns, which work like `filter`. */
@@ -38,6 +39,9 @@ export function selectRequirements(
 
 function matcher(filter: string | undefined): (text: string) => boolean {
   if (filter === undefined) return () => true;
+  const ids = filter.split(",");
+  if (ids.length > 1 && ids.every((id) => /^[A-Z]+-\d+$/.test(id)))
+    return (text) => ids.includes(text);
   const source = /^\/(.+)\/([a-z]*)$/s.exec(filter);
   if (source === null) {
     const wanted = filter.toLowerCase();

@@ -1,6 +1,6 @@
 /** Finds the files of a test store. The suite changes only files that it has given to the store. */
 
-import { dirname, resolve } from "node:path";
+import { dirname, isAbsolute, resolve } from "node:path";
 import { storeName } from "./store-name.ts";
 import type { StoreContext, Subject } from "./subject.ts";
 
@@ -24,9 +24,15 @@ export function placeOf(subject: PlacedSubject, context: StoreContext): StorePla
   return { directory, mark: storeName(context) };
 }
 
-/** The directory that holds the scratch store with this name, if its key or address is a path. */
-export function directoryIn(keyOrAddress: string, name: string): string | undefined {
-  const path = keyOrAddress.replace(/^(?:[a-z][a-z0-9+.-]+:)+/, "");
+/**
+ * The directory that holds the scratch store with this name. A key may be any text, so it counts
+ * only if it is an absolute path.
+ */
+export function directoryOf(key: string, address: string, name: string): string | undefined {
+  const [inKey = "", inAddress = ""] = [key, address].map((text) =>
+    text.replace(/^(?:[a-z][a-z0-9+.-]+:)+/, ""),
+  );
+  const path = isAbsolute(inKey) && inKey.includes(name) ? inKey : inAddress;
   if (!path.includes(name)) return undefined;
   return dirname(resolve(path.slice(0, path.indexOf(name)) + name));
 }

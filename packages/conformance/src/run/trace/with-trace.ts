@@ -13,6 +13,8 @@ export function withTrace(finding: Finding, stores: OpenStores): Problem {
   // A store that was only opened has nothing to show.
   if (lines.every(({ entry, outcome }) => entry.name === "open" && outcome === "resolved"))
     return problem;
+  // In a test of the files, a child process makes the calls that matter. These are only set-up.
+  if (lines.some(({ entry }) => entry.name === "useInChildProcess")) return problem;
   const calls = excerpt(lines, facts.message);
   const trace = {
     ...facts.trace,

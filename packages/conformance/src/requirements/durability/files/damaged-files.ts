@@ -9,7 +9,7 @@ import { type Image, type ImageEntry, readImage } from "../../../stores/files/im
 import type { Result, Visit } from "../../../stores/files/messages.ts";
 import type { StoreProcess } from "../../../stores/files/store-process.ts";
 import { ExcusedTimeout } from "../../../stores/skip-signal.ts";
-import { resultTimeoutMs } from "../../../stores/timing/result-timeout.ts";
+import { recoveryTimeoutMs, resultTimeoutMs } from "../../../stores/timing/result-timeout.ts";
 import { type FilledStore, fillStore, withoutMark } from "./filled-store.ts";
 
 type File = readonly [path: string, entry: ImageEntry];
@@ -65,6 +65,8 @@ class Trials {
   readonly #writing: Visit;
   /** A failed open can leave a lock in the process, which would make it refuse every later case. */
   #isProcessSound = false;
+  /** How long the last visit of the undamaged store took. */
+  #visitMs = 0;
 
   constructor(filled: FilledStore, child: StoreProcess) {
     const fixtures = fixturesOf(filled.store.backend);
@@ -87,9 +89,11 @@ class Trials {
   async #renewProcess(): Promise<void> {
     const { store, state, image } = this.#filled;
     let reason = "";
-    for (const limitMs of [hangMs(), undefined]) {
+    for (const limitMs of [hangMs(this.#visitMs), undefined]) {
       await store.replaceFiles(image, "undamaged");
+      const started = performance.now();
       const { names, error } = await this.#child.run(this.#reading, limitMs);
+      this.#visitMs = performance.now() - started;
       if (names?.length === state.size) return;
       reason = error ?? "resources are missing";
       await this.#child.stop();
@@ -106,7 +110,7 @@ class Trials {
     let hasWritten = false;
     let lostWrite: string | undefined;
     for (const ordinal of ["first", "second"]) {
-      const result = await this.#child.run(this.#writing, hangMs());
+      const result = await this.#child.run(this.#writing, hangMs(this.#visitMs));
       const { names, error } = result;
       if (hasWritten) lostWrite = lossOfWrite(result);
       hasWritten = error === undefined;
@@ -133,9 +137,12 @@ function lossOfWrite({ names, error, hasDied }: Result): string | undefined {
   return names === undefined ? `its next open failed: ${error}` : "its next open lacked that write";
 }
 
-/** An engine may loop forever on a damaged file. This ends it before the check times out. */
-function hangMs(): number {
-  return 0.8 * resultTimeoutMs();
+/**
+ * An engine may loop forever on a damaged file. This ends it before the check times out, but not
+ * so soon that a slow store would pass for one that hangs.
+ */
+function hangMs(visitMs: number): number {
+  return Math.min(Math.max(0.8 * resultTimeoutMs(), 3 * visitMs), 0.8 * recoveryTimeoutMs());
 }
 
 /**
