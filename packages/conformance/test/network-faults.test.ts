@@ -3,6 +3,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, test } from "vitest";
 import { requirements, runSuite, type Subject } from "../src/index.ts";
+import { mutants } from "../mutants/index.ts";
 import { remote, remoteSubject } from "../mutants/subjects/remote/subject.ts";
 import type { RequirementReport } from "../src/verdict/report.ts";
 import { traceLines } from "../src/report/trace-lines.ts";
@@ -64,10 +65,20 @@ test("a rollback does not apply if the hooks cannot make one", async () => {
 });
 
 test("a reconnect that times out states the limit, and shows the calls even if it is inconclusive", async () => {
-  const subject = remote((inner) => {
+  const stuck = remote((inner) => {
     const first = inner.connection();
     return { connection: () => first };
   })(() => {});
+  // If a new handle worked, the old one would be at fault whatever the load.
+  const down = new Set<string>();
+  const subject: Subject = {
+    ...stuck,
+    compact: async ({ directory }) => void down.add(directory),
+    reopen: (context) =>
+      down.has(context.directory) || !stuck.reopen
+        ? Promise.reject(new Error("no answer"))
+        : stuck.reopen(context),
+  };
   const limits: (number | undefined)[] = [];
   const measureSlowness = (limitMs?: number): string => {
     limits.push(limitMs);
@@ -79,6 +90,23 @@ test("a reconnect that times out states the limit, and shows the calls even if i
   expect(traceLines(result as RequirementReport).join("\n")).toContain("disconnect()");
   // The attempt has an excuse, so it is repeated once.
   expect(limits).toEqual([6_000, 6_000]);
+});
+
+test("a blocked process does not use up an outage before the client has retried", async () => {
+  const mutant = mutants.find(({ id }) => id === "reconnects-only-once");
+  const subject = mutant?.make(() => {}) as Subject;
+  let outages = 0;
+  const block = () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1_300);
+  const disconnect: Subject["disconnect"] = async (context) => {
+    const reconnect = await subject.disconnect?.(context);
+    // The third outage is the long one.
+    if (++outages === 3) setTimeout(block, 50);
+    return reconnect;
+  };
+  const options = { repeatFailures: false, measureSlowness: () => undefined };
+  expect(await resultsOf({ ...subject, disconnect }, ["EXT-016"], options)).toMatchObject([
+    { status: "failed" },
+  ]);
 });
 
 test("corruption scenarios hold in a store with a default namespace", async () => {

@@ -87,6 +87,7 @@ test("conformance.json has the shape of version 1", async () => {
             failureKind: "error",
             origin: expect.stringContaining("report.test.ts"),
             message: expect.stringMatching(/^falls short, seed \d+$/),
+            remarks: [expect.stringMatching(/^thrown at .*report\.test\.ts/)],
             seed,
           },
           {

@@ -209,7 +209,9 @@ export function disconnectWhileIdle({
       `break the connection for ${outageMs} ms; another client writes ${writes} the outage; wait for the watches before any call; then list`,
     );
     await whileDisconnected(scenario, async () => {
-      await wait(outageMs);
+      // In steps, because a client cannot retry while another check blocks the process.
+      await wait(0);
+      for (let left = outageMs; left > 0; left -= 100) await wait(Math.min(left, 100));
       if (writes === "during") await createExternally(scenario, random);
     });
     if (writes === "after") {
