@@ -94,7 +94,8 @@ export const diskMutants: readonly Mutant[] = [
     id: "disk-leftover-in-the-way",
     title: "cannot write while a temporary file from a crashed write exists",
     breaks: ["DUR-008", "DUR-009", "DUR-011"],
-    says: /a new "apply a"/,
+    // Several sequences run side by side, and whichever fails first is reported.
+    says: /a new ".* is there already/,
     make: onDisk((disk, reached) => ({
       write: async (path, bytes) => {
         if ((await disk.list("")).includes(path)) {
