@@ -98,7 +98,7 @@ export class Model {
 
   /** The position that a call returned, if it means the same to the other call's handle. */
   positionFor(call: DriverCall | undefined, other: DriverCall): bigint | undefined {
-    // A copy may number its history anew.
+    // A copy may assign new positions.
     if (call?.handle?.isFollowed !== true || !this.#ownCalls.has(call)) return undefined;
     const isShared = call.handle.isPolled || this.capabilities.position === true;
     return isShared || call.handle === other.handle ? call.reply?.position : undefined;
