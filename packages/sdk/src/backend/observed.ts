@@ -10,7 +10,7 @@ const observerKey = Symbol.for("engenho.observeAuthor.v1");
  * The interfaces that authors implement, and two functions of the SDK. `pages` sends a program's
  * paged requests, and `polledChanges` tells whether a driver still reads its log directly.
  */
-type Role = "driver" | "log" | "writeMany" | "objects" | "pages" | "polledChanges";
+type Role = "driver" | "log" | "writeMany" | "objects" | "sql" | "pages" | "polledChanges";
 
 type Observer = <Code>(role: Role, code: Code) => Code;
 

@@ -1,6 +1,7 @@
 /** Makes a plugin of a SqlSystem. */
 
 import { createBackend } from "../backend/index.ts";
+import { observed } from "../backend/observed.ts";
 import type { BackendPlugin, PluginTesting, StoreLocation } from "../plugin/index.ts";
 import { readAddress, type Settings } from "./address.ts";
 import { checkSystem } from "./check-system.ts";
@@ -54,7 +55,8 @@ function locate(system: SqlSystem, settings: Settings): StoreLocation {
     endpoint: socketPath === undefined && tls === undefined ? { host, port } : undefined,
     open({ create, readOnly, defaultNamespace, endpoint = settings }) {
       const relayed = { ...settings, host: endpoint.host, port: endpoint.port };
-      return createBackend(createSqlDriver(system, relayed, create && readOnly !== true), {
+      const driver = createSqlDriver(observed("sql", system), relayed, create && readOnly !== true);
+      return createBackend(driver, {
         name: system.scheme,
         defaultNamespace,
         feedTimeoutMs: Math.max(10_000, timeoutMs),
