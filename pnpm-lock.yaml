@@ -785,6 +785,9 @@ importers:
       esbuild:
         specifier: 'catalog:'
         version: 0.28.2
+      mysql2:
+        specifier: 'catalog:'
+        version: 3.27.0(@types/node@24.19.2)
       oxc-parser:
         specifier: 'catalog:'
         version: 0.156.0
@@ -797,6 +800,24 @@ importers:
       typedoc:
         specifier: 'catalog:'
         version: 0.28.20(typescript@6.0.3)
+      typescript:
+        specifier: catalog:docs
+        version: 6.0.3
+
+  tools/release:
+    devDependencies:
+      '@engenho/cli':
+        specifier: workspace:^
+        version: link:../../packages/cli
+      '@engenho/etcd-face':
+        specifier: workspace:^
+        version: link:../../packages/etcd-face
+      '@engenho/sdk':
+        specifier: workspace:^
+        version: link:../../packages/sdk
+      '@engenho/testbed':
+        specifier: workspace:^
+        version: link:../../packages/testbed
       typescript:
         specifier: catalog:docs
         version: 6.0.3

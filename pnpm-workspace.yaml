@@ -5,6 +5,7 @@ packages:
   - bench
   - tests
   - tools/docs
+  - tools/release
   - tools/toolchain
 
 # The suite and the backends test each other, so their development dependencies form cycles.

@@ -1,19 +1,32 @@
 /** Programs written for a release work with the current tarballs. */
 
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { etcd, serverForTests, suiteShare } from "@engenho/testbed";
-import { afterAll, beforeAll, expect, inject, test } from "vitest";
+import { etcd, mysql, serverForTests, startMysql, suiteShare } from "@engenho/testbed";
+import { afterAll, assert, beforeAll, expect, inject, test } from "vitest";
+import { numberedRecordings } from "../../tools/release/recordings.ts";
 import { runCommand } from "../run-command.ts";
-import { firstRelease, makeReleasedProject, releaseDirectory } from "./released-project.ts";
+import {
+  firstRelease,
+  makeReleasedProject,
+  releaseDirectory,
+  releaseNames,
+} from "./released-project.ts";
 import { quickMode } from "./suite-part.ts";
 
 const repository = join(import.meta.dirname, "../..");
 const server = await serverForTests(etcd);
+const mysqlServer = await serverForTests(mysql);
 /** These tests run whole suites while other tests use the same cores. */
 const timeout = 600_000;
+
+const programs: Readonly<Record<string, string>> = {
+  conformance: "node_modules/@engenho/conformance/dist/cli/bin.js",
+  engenho: "node_modules/@engenho/cli/dist/bin.js",
+  "engenho-fs": "node_modules/@engenho/backend-fs/dist/cli/bin.js",
+};
 
 let project: string;
 
@@ -57,7 +70,7 @@ test("every subcommand and option is there", { timeout }, async () => {
   }
 });
 
-test.for(["second", "third", "fourth", "fifth"])(
+test.for(releaseNames.filter((name) => name !== "first"))(
   "the %s release's flags are offered",
   { timeout },
   async (release) => {
@@ -65,13 +78,8 @@ test.for(["second", "third", "fourth", "fifth"])(
       readFileSync(join(releaseDirectory(release), "commands.json"), "utf8"),
     );
     for (const [command, flags] of Object.entries(commands)) {
-      const [name, ...subcommand] = command.split(" ");
-      const bin = name === "engenho" ? "cli/dist/bin.js" : "conformance/dist/cli/bin.js";
-      const help = await expectToRun("node", [
-        `node_modules/@engenho/${bin}`,
-        ...subcommand,
-        "--help",
-      ]);
+      const [name = "", ...subcommand] = command.split(" ");
+      const help = await expectToRun("node", [programs[name] ?? name, ...subcommand, "--help"]);
       expect(help.split(/[\s,]+/), command).toEqual(expect.arrayContaining([...flags]));
     }
   },
@@ -116,6 +124,28 @@ test("the fifth release's list of known failures still covers its bug", { timeou
   const args = readFileSync(releaseDirectory("fifth/data/known-failure.json"), "utf8");
   await expectToRun("node", [program, "./fifth/programs/known-bug.ts", ...JSON.parse(args)]);
 });
+
+const templates = numberedRecordings(repository).flatMap(({ name, directory }) =>
+  readdirSync(join(directory, "programs")).map((template) => ({ release: name, template })),
+);
+
+test.for(templates)(
+  "the template $template of the release $release is conformant",
+  { timeout },
+  async ({ release, template }, { skip }) => {
+    await using servers = new AsyncDisposableStack();
+    let address = `my-backend:./${release}-${template}`;
+    if (template === "sql") {
+      if (mysqlServer === undefined) skip();
+      assert(mysqlServer);
+      address = servers.use(await startMysql(mysqlServer)).address.replace(/^\w+/, "my-backend");
+    }
+    const program = "node_modules/@engenho/conformance/dist/cli/bin.js";
+    const backend = `my-backend=./${release}/programs/${template}/plugin.ts`;
+    const size = process.env["SOAK"] === "true" ? "--quick" : "--smoke";
+    await expectToRun("node", [program, address, "--backend", backend, size]);
+  },
+);
 
 test("the programs' own tests pass", { timeout }, async () => {
   // Leaves out the conformance tests, which the previous test has run.

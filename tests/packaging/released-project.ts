@@ -3,6 +3,7 @@
 import { cpSync, globSync, realpathSync } from "node:fs";
 import { mkdir, symlink } from "node:fs/promises";
 import { dirname, join } from "node:path";
+import { allRecordings } from "../../tools/release/recordings.ts";
 import type { PackedPackage } from "../../tools/workspace/pack-packages.ts";
 
 const repository = join(import.meta.dirname, "../..");
@@ -11,6 +12,8 @@ const repository = join(import.meta.dirname, "../..");
 export function releaseDirectory(name: string): string {
   return join(repository, "tests/released", name);
 }
+
+export const releaseNames: readonly string[] = allRecordings(repository).map(({ name }) => name);
 
 export const firstRelease: string = releaseDirectory("first");
 
@@ -30,17 +33,8 @@ export async function makeReleasedProject(
     await mkdir(dirname(link), { recursive: true });
     await symlink(path, link);
   }
-  for (const folder of ["examples", "exports"])
-    cpSync(join(firstRelease, folder), join(directory, folder), { recursive: true });
-  for (const folder of [
-    "second/exports",
-    "third/exports",
-    "third/programs",
-    "fourth/exports",
-    "fourth/programs",
-    "fifth/exports",
-    "fifth/programs",
-  ])
+  cpSync(join(firstRelease, "examples"), join(directory, "examples"), { recursive: true });
+  for (const folder of globSync("*/{exports,programs}", { cwd: releaseDirectory(".") }))
     cpSync(releaseDirectory(folder), join(directory, folder), { recursive: true });
 }
 

@@ -3,6 +3,7 @@
 import * as fs from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
+import { gunzipSync } from "node:zlib";
 import { createKubeApi } from "@engenho/kube-face";
 import { decodeEnvelope, decodeSnapshot, type StoreBackend } from "@engenho/sdk";
 import { expect, onTestFinished } from "vitest";
@@ -56,4 +57,23 @@ export async function expectShown(
   } finally {
     await api.close();
   }
+}
+
+/** Reads `data/NAME.json.gz` of a recording. */
+export function readData(recording: string, name: string) {
+  const bytes = fs.readFileSync(join(recording, `data/${name}.json.gz`));
+  return JSON.parse(gunzipSync(bytes).toString());
+}
+
+/** The store has the recorded content, and keeps a write. */
+export async function expectWholeAndWritable(open: () => Promise<StoreBackend>, snapshot: string) {
+  const ref = { kind: "Secret", name: "a", namespace: "shop" };
+  {
+    await using store = await open();
+    await expectSnapshot(store, Buffer.from(snapshot, "base64"));
+    await store.delete(ref, { ifRevision: (await store.get(ref, "json")).revision });
+  }
+  await using store = await open();
+  await expect(store.get(ref, "json")).rejects.toMatchObject({ code: "not_found" });
+  expect(store.resourceCount()).toBe(decodeSnapshot(Buffer.from(snapshot, "base64")).length - 1);
 }

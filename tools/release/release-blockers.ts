@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { runOrThrow } from "../workspace/run-or-throw.ts";
 import { publishedPackages } from "../workspace/published-packages.ts";
 import { pendingChangesets } from "./pending-changesets.ts";
+import { newestRelease, packagesTreeOf } from "./recordings.ts";
 
 /** Returns one line for each reason, with the fix. */
 export async function releaseBlockers(repository: string): Promise<string[]> {
@@ -18,6 +19,8 @@ export async function releaseBlockers(repository: string): Promise<string[]> {
   }
   const changes = await runOrThrow("git", ["status", "--porcelain"], repository);
   if (changes !== "") reasons.push("not everything is committed: what is published must be in git");
+  if (newestRelease(repository)?.packagesTree !== (await packagesTreeOf(repository)))
+    reasons.push("these packages are not recorded: run npm run record, and commit its folder");
   for (const { directory, manifest } of publishedPackages(repository)) {
     if (/not\s+on\s+npm/.test(readFileSync(join(directory, "README.md"), "utf8"))) {
       reasons.push(`the README of ${manifest.name} says that it is not on npm: remove that`);

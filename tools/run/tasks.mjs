@@ -195,6 +195,7 @@ function program(name, file) {
 
 const mutants = program("mutants", "tools/mutants/main.ts");
 const picture = program("terminal picture", "tools/picture/main.ts");
+const record = program("recording", "tools/release/record/main.ts");
 const fuzz = program("hostile inputs", "packages/sdk/test/hostile/cli/main.ts");
 const faults = program("faults", "packages/backend-raft/test/faults/cli/main.ts");
 const engenho = program("engenho", "packages/cli/src/bin.ts");
@@ -253,6 +254,7 @@ export const tasks = {
   mutants: (passedArguments) => [[mutants(passedArguments)]],
   picture: () => [[picture([])]],
   pack: () => [[build], [{ name: "tarballs in packs/", command: ["node", "tools/pack.ts"] }]],
+  record: () => [[build], [record([])]],
   release: (passedArguments) => [
     [build],
     [

@@ -3,13 +3,16 @@
 import { globSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 
+type Exports = Readonly<Record<string, string | Readonly<Record<string, string>>>>;
+
 /** The fields of package.json that the tools read. */
 export interface Manifest {
   readonly name: string;
   readonly version: string;
   readonly private?: boolean;
-  readonly exports: Readonly<Record<string, string | Readonly<Record<string, string>>>>;
-  readonly publishConfig?: { readonly access?: string };
+  readonly bin?: Readonly<Record<string, string>>;
+  readonly exports: Exports;
+  readonly publishConfig?: { readonly access?: string; readonly exports?: Exports };
   readonly repository?: unknown;
   readonly dependencies?: Readonly<Record<string, string>>;
   readonly devDependencies?: Readonly<Record<string, string>>;

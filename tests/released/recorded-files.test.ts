@@ -1,0 +1,29 @@
+/** The current code opens the stores that each numbered release has written to files. */
+
+import { join } from "node:path";
+import { openStore } from "@engenho/cli";
+import { describe, expect, test } from "vitest";
+import { numberedRecordings } from "../../tools/release/recordings.ts";
+import { directoryWith, expectWholeAndWritable, readData } from "./recorded-data.ts";
+
+const recordings = numberedRecordings(join(import.meta.dirname, "../.."));
+
+describe.for(recordings)("the release $name", ({ directory }) => {
+  const stores = readData(directory, "files");
+
+  function opener(name: string, address: string = stores[name].address) {
+    const { files, program } = stores[name];
+    const root = directoryWith(files);
+    const backends = [`my-backend=${directory}/programs/${program}/plugin.ts`];
+    return () => openStore(address.replace("ROOT", root), { backends });
+  }
+
+  test.for(Object.keys(stores))("its %s opens whole, and takes writes", async (name) => {
+    await expectWholeAndWritable(opener(name), stores[name].snapshot);
+  });
+
+  test("its shared mix refuses the file that it has replaced", async () => {
+    const open = opener("shared mix", "ROOT/old.yaml");
+    await expect(open()).rejects.toThrow("has replaced these routes");
+  });
+});

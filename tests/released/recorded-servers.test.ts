@@ -1,0 +1,47 @@
+/** The current code opens the tables that each numbered release has written to a server. */
+
+import { execFileSync } from "node:child_process";
+import { join } from "node:path";
+import { openStore } from "@engenho/cli";
+import { createEtcdFace } from "@engenho/etcd-face";
+import { mysql, postgres, serverForTests, startMysql, startPostgres } from "@engenho/testbed";
+import { assert, describe, expect, test } from "vitest";
+import { Client } from "../../packages/etcd-face/test/client.ts";
+import { numberedRecordings } from "../../tools/release/recordings.ts";
+import { expectSnapshot, expectWholeAndWritable, readData } from "./recorded-data.ts";
+
+const repository = join(import.meta.dirname, "../..");
+const mysqlServer = await serverForTests(mysql);
+const postgresServer = await serverForTests(postgres);
+
+describe.for(numberedRecordings(repository))("the release $name", ({ directory }) => {
+  test.skipIf(!mysqlServer)("its SQL tables open with its template and today's", async () => {
+    const { dump, snapshot } = readData(directory, "sql");
+    assert(mysqlServer);
+    await using database = await startMysql(mysqlServer);
+    const address = database.address.replace(/^\w+/, "my-backend");
+    const current = join(repository, "packages/conformance/templates/sql/src");
+    for (const template of [join(directory, "programs/sql"), current]) {
+      await database.sql(`DROP DATABASE shop; CREATE DATABASE shop; ${dump}`);
+      const backends = [`my-backend=${template}/plugin.ts`];
+      await expectWholeAndWritable(() => openStore(address, { backends, create: false }), snapshot);
+    }
+  });
+
+  test.skipIf(!postgresServer)("the etcd face serves its PostgreSQL store", async () => {
+    const { dump, keys, snapshot } = readData(directory, "postgres");
+    assert(postgresServer);
+    await using database = await startPostgres(postgresServer);
+    const args = ["-qX", "-v", "ON_ERROR_STOP=1", database.address];
+    execFileSync(database.psql, args, { input: dump });
+    await using store = await openStore(database.address, { create: false });
+    await expectSnapshot(store, Buffer.from(snapshot, "base64"));
+    await using face = await createEtcdFace(store);
+    using client = new Client(face.url);
+    for (const { key, value, revision } of keys) {
+      expect(await client.text(key), key).toBe(value);
+      expect(await client.get(key), key).toMatchObject({ modRevision: revision });
+    }
+    expect(await client.put("/bootstrap/new", "value")).toBeGreaterThan(keys.at(-1).revision);
+  });
+});

@@ -1,0 +1,43 @@
+/** Finds the recorded releases. tests/released/README.md describes them. */
+
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { runOrThrow } from "../workspace/run-or-throw.ts";
+
+/** The content of a recording's `release.json`. */
+export interface Release {
+  readonly commit: string;
+  /** Git's id of the `packages` folder. Unlike the commit, it survives a rebase. */
+  readonly packagesTree: string;
+  /** The level of each requirement of the suite, by its id. */
+  readonly requirements: Readonly<Record<string, string>>;
+}
+
+/** One folder of tests/released. */
+export interface Recording {
+  readonly name: string;
+  readonly directory: string;
+}
+
+/** Returns every recording, including those that are older than the recorder. */
+export function allRecordings(repository: string): readonly Recording[] {
+  const parent = join(repository, "tests/released");
+  return readdirSync(parent)
+    .toSorted()
+    .map((name) => ({ name, directory: join(parent, name) }))
+    .filter(({ directory }) => existsSync(join(directory, "commands.json")));
+}
+
+/** Returns those that the recorder has written, which all have the same layout. Oldest first. */
+export function numberedRecordings(repository: string): readonly Recording[] {
+  return allRecordings(repository).filter(({ name }) => /^\d+-/.test(name));
+}
+
+export function newestRelease(repository: string): Release | undefined {
+  const newest = numberedRecordings(repository).at(-1);
+  return newest && JSON.parse(readFileSync(join(newest.directory, "release.json"), "utf8"));
+}
+
+export async function packagesTreeOf(repository: string): Promise<string> {
+  return (await runOrThrow("git", ["rev-parse", "HEAD:packages"], repository)).trim();
+}
