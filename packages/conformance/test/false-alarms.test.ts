@@ -12,6 +12,7 @@ import { assert } from "../src/checks/assertions.ts";
 import { requirements as wholeSuite, runSuite, type Subject } from "../src/index.ts";
 import { remoteSubject } from "../mutants/subjects/remote/subject.ts";
 import { renderMarkdown } from "../src/report/markdown.ts";
+import { noteProgress } from "../src/stores/leaks/requirement-scope.ts";
 import { fakeBackend, fakeSubject, requirement, runAll, runOne } from "./support/fake-backend.ts";
 
 /** A server that never ends its response to `/stream`. */
@@ -61,17 +62,47 @@ describe("leaks", () => {
     expect(report.status).toBe("passed");
   });
 
-  test.each(["interval", "renewed", "refreshed"])("a short %s timer is a leak", async (kind) => {
-    let timer: NodeJS.Timeout | undefined;
-    const renew = (): void => void (timer = setTimeout(renew, 300));
+  test.concurrent.each(["interval", "renewed"])("a %s timer that ends is no leak", async (kind) => {
+    let ticks = 30;
+    const renew = (): void => void (--ticks > 0 && setTimeout(renew, 50));
     const report = await runOne(() => {
-      if (kind === "interval") timer = setInterval(() => {}, 300);
-      else if (kind === "renewed") renew();
-      else timer = setTimeout(() => timer?.refresh(), 300);
+      if (kind === "renewed") return renew();
+      const timer = setInterval(() => --ticks > 0 || clearInterval(timer), 50);
     });
-    clearTimeout(timer);
-    expect(report.failureKind).toBe("leak");
+    expect(report.status).toBe("passed");
   });
+
+  test.concurrent("a library's timer that another check keeps running is no leak", async () => {
+    const filename = "/app/node_modules/some-parser/index.js";
+    const start = runInThisContext("() => setInterval(() => {}, 50)", {
+      filename,
+    }) as () => NodeJS.Timeout;
+    let timer: NodeJS.Timeout | undefined;
+    const suite = [
+      requirement("T-1", () => void (timer = start())),
+      requirement("T-2", async () => {
+        for (let calls = 0; calls < 70; calls++) await sleep(100).then(() => noteProgress());
+        clearInterval(timer);
+      }),
+    ];
+    const { requirements } = await runAll(suite, fakeSubject(), { concurrency: 2 });
+    expect(requirements).toMatchObject([{ status: "passed" }, { status: "passed" }]);
+  });
+
+  test.concurrent.each(["interval", "renewed", "refreshed"])(
+    "an endless %s timer is a leak",
+    async (kind) => {
+      let timer: NodeJS.Timeout | undefined;
+      const renew = (): void => void (timer = setTimeout(renew, 300));
+      const report = await runOne(() => {
+        if (kind === "interval") timer = setInterval(() => {}, 300);
+        else if (kind === "renewed") renew();
+        else timer = setTimeout(() => timer?.refresh(), 300);
+      });
+      clearTimeout(timer);
+      expect(report.failureKind).toBe("leak");
+    },
+  );
 });
 
 test("a call that times out while another check's hook blocks the process does not fail", async () => {
@@ -133,7 +164,7 @@ test.each([
     isStalled = attempts++ < stalls;
     if (!isStalled) return;
     assert(check !== "is wrong", "a wrong answer");
-    if (check === "leaks") timer = setInterval(() => {}, 1_000);
+    if (check === "leaks") timer = setInterval(() => {}, 60_000);
     else await never;
   });
   const options = { concurrency: 1, timeoutMs: 300, measureSlowness: () => undefined };

@@ -4,7 +4,12 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { unblockedNow } from "../timing/blocked-time.ts";
 import { waitUntil } from "../timing/deadline.ts";
 import { type LeftHandle, leftHandles } from "./handle-tracker.ts";
-import { type LiveHandle, type RequirementScope, runOutsideScopes } from "./requirement-scope.ts";
+import {
+  type LiveHandle,
+  type RequirementScope,
+  runOutsideScopes,
+  totalProgress,
+} from "./requirement-scope.ts";
 
 /** How long the operating system gets to release closed handles. */
 const releaseMs = 250;
@@ -15,8 +20,14 @@ const shortTimerMs = 5_000;
 /** How long a pool may keep an idle connection. This is the default of `pg`. */
 const idlePoolMs = 10_000;
 
-/** A shutdown may have a few stages. More timers than this renew one another. */
+/** How long short timers may repeat or renew one another. */
+const repeatingMs = 6_000;
+
+/** A shutdown may have a few stages, each of which gets its full time. */
 const mostLaterTimers = 2;
+
+/** The timers that did not end. A leak fails most checks, and they need not all wait for it. */
+const endless = new Set<string>();
 
 const pollMs = 50;
 
@@ -25,6 +36,7 @@ export async function findLeaks(
   scope: RequirementScope,
   openFiles: () => readonly string[],
 ): Promise<string[]> {
+  scope.isClosed = true;
   const written = new Map<LiveHandle, number | undefined>();
   // Nothing of this scope writes any more, so the pool has lent such a socket to another check.
   const isLent = ({ handle, isPooled }: LeftHandle): boolean =>
@@ -49,14 +61,31 @@ export async function findLeaks(
 
 /** Waits for the handles that may end by themselves. Returns whether they did. */
 async function runOut(left: () => readonly LeftHandle[]): Promise<boolean> {
-  const deadlines = new Map<LiveHandle, number>();
+  const seen = new Set<LiveHandle>();
   const most = left().length + mostLaterTimers;
+  let stagesEndAt = 0;
+  let repeatsEndAt = unblockedNow() + repeatingMs;
+  let progress = totalProgress();
   // A polling loop has no timer while it waits for a reply, so one quiet moment proves nothing.
   for (let quietMs = 0; quietMs < releaseMs; quietMs += pollMs) {
-    for (const each of left().filter((one) => allowanceMs(one) > 0)) {
-      const deadline = deadlines.get(each.handle) ?? unblockedNow() + allowanceMs(each);
-      deadlines.set(each.handle, deadline);
-      if (unblockedNow() > deadline || deadlines.size > most) return false;
+    const ending = left().filter((each) => allowanceMs(each) > 0);
+    const now = unblockedNow();
+    for (const each of ending.filter(({ handle }) => !seen.has(handle))) {
+      seen.add(each.handle);
+      if (seen.size <= most) stagesEndAt = Math.max(stagesEndAt, now + allowanceMs(each));
+    }
+    const repeating = ending.filter(
+      ({ handle, description }) => handle.timer !== undefined && !endless.has(description),
+    );
+    // A library may have one timer for the whole process, which other checks keep running.
+    const mayBeShared = repeating.some(({ isLibrary }) => isLibrary);
+    if (mayBeShared && totalProgress() !== progress) repeatsEndAt = now + repeatingMs;
+    progress = totalProgress();
+    if (ending.length > 0) {
+      if (now > stagesEndAt && (now > repeatsEndAt || repeating.length === 0)) {
+        for (const { description } of repeating) endless.add(description);
+        return false;
+      }
       quietMs = 0;
     }
     await runOutsideScopes(() => sleep(pollMs));
@@ -68,8 +97,7 @@ async function runOut(left: () => readonly LeftHandle[]): Promise<boolean> {
 function allowanceMs({ handle: { timer, stream }, isPooled }: LeftHandle): number {
   const slackMs = 1_000;
   if (timer === undefined) return isPooled && stream !== undefined ? idlePoolMs + slackMs : 0;
-  // Node has no public way to read a timer's delay, or whether it repeats.
+  // Node has no public way to read a timer's delay.
   const delayMs = Number(Reflect.get(timer, "_idleTimeout"));
-  const isInterval = typeof Reflect.get(timer, "_repeat") === "number";
-  return !isInterval && delayMs <= (isPooled ? idlePoolMs : shortTimerMs) ? delayMs + slackMs : 0;
+  return delayMs <= (isPooled ? idlePoolMs : shortTimerMs) ? delayMs + slackMs : 0;
 }

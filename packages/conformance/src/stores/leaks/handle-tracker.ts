@@ -116,6 +116,8 @@ export interface LeftHandle {
   readonly description: string;
   /** Whether a library's connection pool created it. */
   readonly isPooled: boolean;
+  /** Whether a library created it, and not the author's own code. */
+  readonly isLibrary: boolean;
 }
 
 /** The handles of a scope that are still alive, except those that a backend cannot close. */
@@ -126,7 +128,8 @@ export function leftHandles(scope: RequirementScope): LeftHandle[] {
     const frames = stackFrames(handle.origin.stack ?? "");
     if (handle.what === "a timer" ? isRuntimeTimer(frames) : isRuntimePool(frames)) continue;
     const description = handle.what + describeOrigin(frames);
-    left.push({ handle, description, isPooled: frames.some(isLibraryPool) });
+    const isLibrary = frames.find((place) => !isInternal(place))?.includes("node_modules") === true;
+    left.push({ handle, description, isPooled: frames.some(isLibraryPool), isLibrary });
   }
   return left;
 }

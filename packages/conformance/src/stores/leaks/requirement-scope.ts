@@ -39,6 +39,8 @@ export interface RequirementScope {
   readonly strayErrors: unknown[];
   /** The live timers, sockets and other handles created in this scope, by async id. */
   readonly handles: Map<number | object, LiveHandle>;
+  /** Set once its stores are closed, and it only waits for its handles to end. */
+  isClosed?: true;
   /** Whether the result is final. Later errors and handles no longer count. */
   ended: boolean;
 }
@@ -61,9 +63,18 @@ export function createScope(
   };
 }
 
+let progressOfAll = 0;
+
 /** Records progress, which restarts the scope's timeout. */
 export function noteProgress(scope: RequirementScope | undefined = currentScope()): void {
-  if (scope !== undefined) scope.progress++;
+  if (scope === undefined) return;
+  scope.progress++;
+  if (!scope.ended && scope.isClosed !== true) progressOfAll++;
+}
+
+/** A count that grows while any check of this process is using its stores. */
+export function totalProgress(): number {
+  return progressOfAll;
 }
 
 /** Runs a function so that everything it starts belongs to the scope. */
