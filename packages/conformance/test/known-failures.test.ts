@@ -4,6 +4,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { createInMemoryBackend, type StoreBackend, wrapBackend } from "@engenho/sdk";
 import { expect, test } from "vitest";
 import { violate } from "../src/checks/assertions.ts";
+import { fingerprintOf } from "../src/checks/error-fingerprint.ts";
 import { stressScenarios } from "../src/checks/scenarios/index.ts";
 import { sizedStep, step } from "../src/checks/scenarios/step.ts";
 import { requirements, type Subject, wrapSubject } from "../src/index.ts";
@@ -11,6 +12,7 @@ import { coreMust } from "../src/requirements/chapters.ts";
 import { oneLineBugs } from "./support/one-line-bugs.ts";
 import { fakeSubject, requirement, runAll, runOne } from "./support/fake-backend.ts";
 import { runCommand } from "./support/run-command.ts";
+import { withLimits } from "./support/with-limits.ts";
 
 const subject = fakeSubject({ open: () => createInMemoryBackend() });
 const known = requirement("T-1", () => violate("T-1", "the known bug"));
@@ -101,4 +103,47 @@ test("outside the command, known failures do not make one check's scenarios over
   const stress = coreMust({ id: "T-2", title: "two scenarios", why: "a test", check });
   await runAll([known, stress], subject, { knownFailures });
   expect(events).toEqual(["start", "end", "start", "end"]);
+});
+
+const largeEnvelopes = "length(envelope) <= 1000000";
+
+test.each([
+  ["covers the same error in another check", [largeEnvelopes], "passed"],
+  ["does not cover another error of that line", [largeEnvelopes, "length(key) <= 255"], "failed"],
+])("a known error of a client %s", async (_, constraints, longKeys) => {
+  const report = await runAll(requirements, withLimits(constraints), {
+    ids: ["CORE-013", "CORE-030", "CORE-117"],
+    knownFailures: { "CORE-013": "accepted" },
+  });
+  expect(Object.fromEntries(report.requirements.map(({ id, status }) => [id, status]))).toEqual({
+    "CORE-013": "known-failure",
+    "CORE-030": longKeys,
+    "CORE-117": "known-failure",
+  });
+});
+
+function fingerprintFor(name: string, message: string, code?: string): string {
+  const ref = { kind: "ConfigMap", namespace: "default", name };
+  return fingerprintOf(Object.assign(new Error(message), { code }), ref);
+}
+
+test.each<(name: string, count: number) => string>([
+  (name, count) => `value of ${count} bytes is too large for ${name}`,
+  (name) => `cannot store ConfigMap/default/${name}: no space`,
+  (name) => `Duplicate entry '${name}' for key 'PRIMARY'`,
+  (_, count) => `violates check constraint "conformance_${count}af_size_check"`,
+])("one error has one fingerprint, whatever its keys and numbers (%#)", (messageOf) => {
+  const names = ["web", "large", "a", "size-200", "it's a name"];
+  const all = names.map((name, index) => fingerprintFor(name, messageOf(name, 17 * index)));
+  expect(new Set(all).size).toBe(1);
+});
+
+test("errors differ by their words, their columns and their codes", () => {
+  const all = [
+    fingerprintFor("web", "Data too long for column 'name' at row 1"),
+    fingerprintFor("web", "Data too long for column 'envelope' at row 1"),
+    fingerprintFor("web", "the query failed", "22001"),
+    fingerprintFor("web", "the query failed", "23514"),
+  ];
+  expect(new Set(all).size).toBe(all.length);
 });

@@ -1,9 +1,14 @@
-/** Identifies where a failure came from, so that failures are compared without their messages. */
+/** Identifies where a failure came from, so that failures with varying messages compare equal. */
 
 import { AssertionError } from "node:assert";
 import { BackendError, type ErrorCode } from "@engenho/sdk";
+import { stackFrames } from "../stores/leaks/handle-tracker.ts";
 import { causeChain } from "../subject/error-line.ts";
+import { fingerprintOf } from "./error-fingerprint.ts";
 import { ruledOutBy, violatedBy } from "./violations.ts";
+
+/** The directory that holds this package and the SDK. */
+const packages = /^(?:file:\/\/)?(.*\/)conformance\/(?:src|dist)\//.exec(import.meta.url)?.[1];
 
 /** These codes report a fault of the backend, whichever call or assertion meets it. */
 const faultCodes: ReadonlySet<ErrorCode> = new Set([
@@ -32,7 +37,10 @@ export function hasSameCause(one: unknown, other: unknown): boolean {
   return (violationOf(one) ?? originOf(one)) === (violationOf(other) ?? originOf(other));
 }
 
-/** The code and place of the innermost error, such as `internal of get at driver.ts:12:5`. */
+/**
+ * The code and place of the innermost error, such as `internal of get at driver.ts:12:5`. An
+ * author's error also has its fingerprint.
+ */
 export function originOf(error: unknown): string | undefined {
   const chain = causeChain(error);
   const root = chain.at(-1);
@@ -45,8 +53,26 @@ export function originOf(error: unknown): string | undefined {
   const rejections = chain.filter((each) => BackendError.is(each));
   const rejection = rejections.find((each) => each.code === rejections.at(-1)?.code);
   const code = rejection && `${rejection.code} of ${rejection.verb ?? "a call"}`;
-  if (places.length === 0) return code;
+  const ref = rejections.find((each) => each.ref !== undefined)?.ref;
+  const which = root !== undefined && isAuthors(root) ? ` (${fingerprintOf(root, ref)})` : "";
+  if (places.length === 0) return code && code + which;
   // An assertion is often in a helper, whose caller decides what it means.
   const depth = root instanceof AssertionError ? 2 : 1;
-  return `${code ?? root?.name} at ${places.slice(0, depth).join(", ")}`;
+  return `${code ?? root?.name} at ${places.slice(0, depth).join(", ")}${which}`;
+}
+
+/** The SDK and the suite throw each of their errors from a line of its own. */
+function isAuthors(error: Error): boolean {
+  if (error instanceof AssertionError) return false;
+  // The SDK makes the errors that stand for a driver program's reply, or for a thrown string.
+  if (error.cause !== undefined || /^ +at responseError\b/m.test(String(error.stack))) return true;
+  const place = stackFrames(String(error.stack)).find((each) => !each.startsWith("node:"));
+  return place === undefined || !isOurs(place);
+}
+
+/** Whether a stack frame is in Node, in our packages or in a test runner. */
+export function isOurs(place: string): boolean {
+  if (/^node:|[/\\]node_modules[/\\](?:@engenho|fast-check|@?vitest)[/\\]/.test(place)) return true;
+  const inPackages = packages === undefined ? undefined : place.split(packages)[1];
+  return /^(?:sdk|conformance)\/(?:src|dist)\//.test(inPackages ?? "");
 }

@@ -1,14 +1,13 @@
 /** Finds the call of the author's code whose error made a check fail. */
 
 import { BackendError } from "@engenho/sdk";
+import { fingerprintOf } from "../../checks/error-fingerprint.ts";
+import { isOurs } from "../../checks/failure-cause.ts";
 import type { DriverCall } from "../../stores/driver-calls/driver-call.ts";
 import { displayPlace, stackFrames } from "../../stores/leaks/handle-tracker.ts";
 import { causeChain } from "../../subject/error-line.ts";
 import type { Disagreement } from "./disagreement.ts";
 import { describeError, methodOf, nameOf } from "./words.ts";
-
-/** The directory that holds this package and the SDK. */
-const packages = /^(?:file:\/\/)?(.*\/)conformance\/(?:src|dist)\//.exec(import.meta.url)?.[1];
 
 const streamMethods: ReadonlySet<string> = new Set(["changes", "sync", "latest", "readAfter"]);
 
@@ -21,12 +20,6 @@ export function placeOf(error: unknown): string | undefined {
   const caller = places.find((place) => !place.includes("/node_modules/"));
   const shown = new Set([places[0] ?? [], caller ?? []].flat());
   return shown.size === 0 ? undefined : [...shown].map(displayPlace).join(", called from ");
-}
-
-function isOurs(place: string): boolean {
-  if (/^node:|[/\\]node_modules[/\\](?:@engenho|fast-check|@?vitest)[/\\]/.test(place)) return true;
-  const inPackages = packages === undefined ? undefined : place.split(packages)[1];
-  return /^(?:sdk|conformance)\/(?:src|dist)\//.test(inPackages ?? "");
 }
 
 /** The calls that threw, except for conflicts, which are results. */
@@ -66,7 +59,7 @@ export function thrownBy(call: DriverCall): Disagreement {
   const place = placeOf(thrown?.error);
   const text = describeError(thrown?.error);
   const summary = `${methodOf(call)}${item ? ` of ${nameOf(item)}` : ""} threw ${text}${place ? ` (at ${place})` : ""}`;
-  // Keys and numbers differ between the errors of one mistake, but their first words do not.
-  const rule = `${/^[^\d"'/]{0,24}/.exec(text)?.[0]}${place ?? ""}`;
+  const root = causeChain(thrown?.error).at(-1) ?? thrown?.error;
+  const rule = `${fingerprintOf(root, (item ?? written[0])?.ref)} ${place ?? ""}`;
   return { rule, summary, call, about: item ? [item] : [] };
 }
