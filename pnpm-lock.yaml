@@ -75,6 +75,9 @@ catalogs:
     fs-native-extensions:
       specifier: ~1.5.1
       version: 1.5.1
+    get-tsconfig:
+      specifier: ^4.14.3
+      version: 4.14.3
     js-yaml:
       specifier: 5.6.0
       version: 5.6.0
@@ -186,6 +189,9 @@ importers:
       fs-native-extensions:
         specifier: ~1.5.1
         version: 1.5.1(bare-url@2.7.0)
+      get-tsconfig:
+        specifier: ^4.14.3
+        version: 4.14.3
       pg:
         specifier: ~8.23.1
         version: 8.23.1
@@ -554,6 +560,9 @@ importers:
       '@engenho/sdk':
         specifier: workspace:*
         version: link:../sdk
+      get-tsconfig:
+        specifier: 'catalog:'
+        version: 4.14.3
       tsx:
         specifier: 'catalog:'
         version: 4.23.15
@@ -594,6 +603,9 @@ importers:
       fast-check:
         specifier: 'catalog:'
         version: 4.10.2
+      get-tsconfig:
+        specifier: 'catalog:'
+        version: 4.14.3
       tsx:
         specifier: 'catalog:'
         version: 4.23.15

@@ -51,6 +51,7 @@ catalog:
   esbuild: 0.28.2
   fast-check: ^4.10.2
   fs-native-extensions: ~1.5.1
+  get-tsconfig: ^4.14.3
   js-yaml: 5.6.0
   keyv: 6.1.0
   knip: 6.44.2

@@ -1,7 +1,14 @@
 /** Imports a user's subject or plugin, in TypeScript or JavaScript, without a build step. */
 
 import { createRequire, registerHooks, type ResolveHookSync } from "node:module";
-import { pathToFileURL } from "node:url";
+import { fileURLToPath, pathToFileURL } from "node:url";
+import { reasonOf } from "./import-failure.ts";
+import {
+  betterTsconfig,
+  defaultTsconfig,
+  tsconfigAdvice,
+  type TsconfigReader,
+} from "./tsconfig.ts";
 
 /**
  * Marks a specifier as "resolve this package from that URL". Node's own API for that is behind a
@@ -10,24 +17,55 @@ import { pathToFileURL } from "node:url";
 const RESOLVE_FROM = "engenho-resolve:";
 
 let hasHooks = false;
-let typeScript: Promise<void> | undefined;
+/** Resolves to the tsconfig that applies. tsx takes one for the whole process. */
+let typeScript: Promise<string | undefined> | undefined;
+
+/** The URLs of the TypeScript modules that have imported something. */
+const importers = new Set<string>();
 
 /**
  * Imports a module of the user's. If the user's project has no `@engenho/…` package that the module
  * imports, the command's own copy is used. TypeScript stays enabled afterwards, because the module
- * may import more files later.
+ * may import more files later. Its settings come from the tsconfig.json nearest to the first
+ * module, unless that of the working directory has aliases or decorators which it lacks.
  *
  * @param url The `file:` URL of the module.
  * @param from The `import.meta.url` of a module of the command. The command's package must depend
- *   on tsx.
+ *   on tsx. Without get-tsconfig, the working directory's tsconfig.json always applies.
  */
 export async function importUserModule(
   url: string,
   from: string,
 ): Promise<Record<string, unknown>> {
   installHooks(from);
-  if (!isInstalledJavaScript(url)) await (typeScript ??= enableTypeScript(from));
-  return await import(url);
+  if (isInstalledJavaScript(url)) return await import(url);
+  const tsconfig = await (typeScript ??= enableTypeScript(url, from));
+  try {
+    return await import(url);
+  } catch (cause) {
+    const advice = await adviceFor(cause, url, tsconfig, from);
+    if (advice === undefined) throw cause;
+    const { code } = (cause ?? {}) as NodeJS.ErrnoException;
+    throw Object.assign(new Error(`${reasonOf(cause)}; ${advice}`, { cause }), { code });
+  }
+}
+
+async function adviceFor(
+  error: unknown,
+  url: string,
+  tsconfig: string | undefined,
+  from: string,
+): Promise<string | undefined> {
+  // The compiler's errors have no code.
+  if (/Top-level await .* "cjs"/.test(reasonOf(error)))
+    return 'end the name of that file with .mts, or set "type": "module" in package.json';
+  const urls = [url, ...importers].filter(isOwnFile);
+  const files = urls.map((each) => fileURLToPath(each));
+  return await tsconfigAdvice(tsconfig, files, () => loadTsconfigReader(from));
+}
+
+function isOwnFile(url: string): boolean {
+  return url.startsWith("file:") && !url.includes("/node_modules/");
 }
 
 /**
@@ -45,14 +83,30 @@ function isInstalledJavaScript(url: string): boolean {
   return url.includes("/node_modules/") && /\.[cm]?js$/.test(url);
 }
 
-async function enableTypeScript(from: string): Promise<void> {
+async function enableTypeScript(module: string, from: string): Promise<string | undefined> {
+  const tsconfig = isOwnFile(module)
+    ? await betterTsconfig(fileURLToPath(module), () => loadTsconfigReader(from))
+    : undefined;
   // Both loaders: outside a package of type "module", Node may load a file as CommonJS. They are
   // imported, not required, because tsx's CommonJS build cannot register its ESM loader on Node 22.
   const urls = ["tsx/cjs/api", "tsx/esm/api"].map((api) => resolvePackage(api, from, from));
-  const loaders: readonly { register(): unknown }[] = await Promise.all(
+  const loaders: readonly { register(options: object): unknown }[] = await Promise.all(
     urls.map((url) => import(url)),
   );
-  for (const loader of loaders) loader.register();
+  // The CommonJS loader has no such option. The programs that a plugin starts must not inherit it.
+  if (tsconfig !== undefined) process.env["TSX_TSCONFIG_PATH"] = tsconfig;
+  for (const loader of loaders) loader.register({ tsconfig });
+  if (tsconfig !== undefined) delete process.env["TSX_TSCONFIG_PATH"];
+  return tsconfig ?? defaultTsconfig();
+}
+
+async function loadTsconfigReader(from: string): Promise<TsconfigReader | undefined> {
+  try {
+    return (await import(resolvePackage("get-tsconfig", from, from))) as TsconfigReader;
+  } catch (error) {
+    if (isNotFound(error)) return undefined;
+    throw error;
+  }
 }
 
 function installHooks(from: string): void {
@@ -84,6 +138,7 @@ function createResolveHook(from: string): ResolveHookSync {
       const [name, parentURL] = JSON.parse(request) as [string, string];
       return nextResolve(name, { ...context, parentURL });
     }
+    if (/\.[cm]?tsx?$/.test(context.parentURL ?? "")) importers.add(context.parentURL as string);
     try {
       return nextResolve(specifier, context);
     } catch (error) {

@@ -6,6 +6,7 @@ import { isAbsolute, join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { BackendError } from "../contract/index.ts";
 import type { BackendPlugin } from "../plugin/index.ts";
+import { reasonOf } from "./import-failure.ts";
 import { importUserModule, isNotFound, resolvePackage } from "./import-user-module.ts";
 import { isExecutable, programPlugin } from "./program-plugin.ts";
 
@@ -24,10 +25,8 @@ export async function loadPlugin(origin: PluginOrigin, from: string): Promise<Ba
   try {
     exports = await importPlugin(origin, from);
   } catch (cause) {
-    const [reason] = (cause instanceof Error ? cause.message : String(cause)).split(/\n(?!\S*:\d)/);
-    throw new BackendError("unsupported", `the plugin ${origin.module} failed to load: ${reason}`, {
-      cause,
-    });
+    const message = `the plugin ${origin.module} failed to load: ${reasonOf(cause)}`;
+    throw new BackendError("unsupported", message, { cause });
   }
   // A CommonJS module has its exports under `default`.
   const plugin = exports["plugin"] ?? (exports["default"] as { plugin?: unknown } | null)?.plugin;

@@ -1,0 +1,96 @@
+/** Chooses the one tsconfig.json with which tsx compiles a user's modules. */
+
+import { existsSync } from "node:fs";
+import { dirname, join } from "node:path";
+
+/** What this module uses of the package get-tsconfig, with which tsx reads its configuration. */
+export interface TsconfigReader {
+  parseTsconfig(path: string): Tsconfig;
+  createFilesMatcher(tsconfig: { path: string; config: Tsconfig }): (file: string) => unknown;
+}
+
+interface Tsconfig {
+  readonly compilerOptions?: {
+    readonly paths?: Readonly<Record<string, unknown>>;
+    readonly baseUrl?: string;
+    readonly experimentalDecorators?: boolean;
+    readonly emitDecoratorMetadata?: boolean;
+  };
+}
+
+/** Undefined if the command has no get-tsconfig. It is called only if there is a choice. */
+export type LoadReader = () => Promise<TsconfigReader | undefined>;
+
+/** The first tsconfig.json in this directory or above it. */
+function nearestTsconfig(directory: string): string | undefined {
+  const path = join(directory, "tsconfig.json");
+  if (existsSync(path)) return path;
+  return dirname(directory) === directory ? undefined : nearestTsconfig(dirname(directory));
+}
+
+/** The tsconfig that tsx takes by itself. */
+export function defaultTsconfig(): string | undefined {
+  return process.env["TSX_TSCONFIG_PATH"] || nearestTsconfig(process.cwd());
+}
+
+/**
+ * Returns the module's nearest tsconfig if it should replace the default one: it has aliases or
+ * decorators, and lacks none of those of the default one, on which the module may rely.
+ */
+export async function betterTsconfig(
+  file: string,
+  loadReader: LoadReader,
+): Promise<string | undefined> {
+  const own = nearestTsconfig(dirname(file));
+  const usual = defaultTsconfig();
+  if (process.env["TSX_TSCONFIG_PATH"] || own === undefined || own === usual) return undefined;
+  const reader = await loadReader();
+  if (reader === undefined) return undefined;
+  const ownSettings = settingsOf(reader, own, file);
+  const isComplete = settingsOf(reader, usual, file).every((each) => ownSettings.includes(each));
+  return ownSettings.length > 0 && isComplete ? own : undefined;
+}
+
+/** Says how the choice of a tsconfig, or a limit of tsx, may explain a failure to load. */
+export async function tsconfigAdvice(
+  applied: string | undefined,
+  files: readonly string[],
+  loadReader: LoadReader,
+): Promise<string | undefined> {
+  const reader = await loadReader();
+  if (reader === undefined) return undefined;
+  for (const file of files) {
+    const own = nearestTsconfig(dirname(file));
+    if (own === undefined || own === applied) continue;
+    const inEffect = settingsOf(reader, applied, file);
+    const isComplete = settingsOf(reader, own, file).every((each) => inEffect.includes(each));
+    // Both may define the same alias.
+    if (isComplete && optionsOf(reader, own)?.paths === undefined) continue;
+    return `tsx compiles all modules with ${applied ?? "no tsconfig.json"}, and not with ${own}: set TSX_TSCONFIG_PATH to choose`;
+  }
+  if (optionsOf(reader, applied)?.emitDecoratorMetadata !== true) return undefined;
+  return "tsx ignores emitDecoratorMetadata: if a decorator needs it, give that the type, or load the built JavaScript";
+}
+
+/** The settings without which a module may not load. Like tsx, it ignores a broken tsconfig. */
+function settingsOf(reader: TsconfigReader, path: string | undefined, file: string): string[] {
+  const { paths = {}, baseUrl, experimentalDecorators } = optionsOf(reader, path) ?? {};
+  const settings = Object.keys(paths).map((alias) => `paths ${alias}`);
+  if (path === undefined) return settings;
+  if (baseUrl !== undefined) settings.push(`baseUrl ${join(dirname(path), baseUrl)}`);
+  if (experimentalDecorators === true) {
+    // Unlike aliases, this applies only to the files that the tsconfig includes.
+    const includes = reader.createFilesMatcher({ path, config: reader.parseTsconfig(path) });
+    settings.push("experimentalDecorators");
+    if (includes(file) !== undefined) settings.push("experimentalDecorators in the module");
+  }
+  return settings;
+}
+
+function optionsOf(reader: TsconfigReader, path: string | undefined): Tsconfig["compilerOptions"] {
+  try {
+    return path === undefined ? undefined : reader.parseTsconfig(path).compilerOptions;
+  } catch {
+    return undefined;
+  }
+}
