@@ -2,18 +2,15 @@
  * Kill tests: the suite knows which writes a killed process acknowledged, and checks what it left.
  */
 
-import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { Writable } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
-import { fileURLToPath } from "node:url";
-import { serialize } from "node:v8";
 import { BackendError, wrapBackend } from "@engenho/sdk";
 import { describe, expect, test, vi } from "vitest";
 import { requirements } from "../src/requirements/index.ts";
+import { spawnNode } from "../src/stores/children/spawn-node.ts";
 import type { Subject } from "../src/subject/subject.ts";
 import { wrapSubject } from "../src/subject/wrap-subject.ts";
 import hangs from "./fixtures/killed/hangs.ts";
@@ -88,21 +85,14 @@ test("a process that hangs is killed when the requirement times out", async () =
 });
 
 test("a process whose parent is gone exits", async () => {
-  const place = await mkdtemp(join(tmpdir(), "hangs-"));
-  try {
-    const child = fileURLToPath(new URL("../src/stores/kill/child.ts", import.meta.url));
-    const running = spawn(process.execPath, [...process.execArgv, child, place, "1"], {
-      stdio: ["pipe", "ignore", "ignore", "pipe", "pipe"],
-      env: { ...process.env, HANGS_NOTE: join(place, "pid") },
-    });
-    const orders = running.stdio[4] as Writable;
-    const script = { clients: [], acknowledged: 1, turns: 0 };
-    orders.end(serialize({ source: { module: hangs.module }, script }));
-    running.stdin?.destroy();
-    expect(await once(running, "close")).toEqual([null, "SIGKILL"]);
-  } finally {
-    await rm(place, { recursive: true });
-  }
+  const entry = new URL("../src/stores/kill/child.ts", import.meta.url);
+  const child = spawnNode(
+    entry,
+    { stdout: "ignore", stderr: "ignore", leadsGroup: true },
+    () => {},
+  );
+  child.disconnect();
+  expect(await once(child.process, "close")).toEqual([null, "SIGKILL"]);
 });
 
 test("names of writers begin with a letter, as some systems require", async () => {

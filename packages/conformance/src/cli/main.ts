@@ -5,6 +5,7 @@ import { kitVersion } from "../run/kit-version.ts";
 import { requirements } from "../requirements/index.ts";
 import { CannotRunError } from "../subject/cannot-run-error.ts";
 import { errorDetails } from "../subject/error-line.ts";
+import { ImportError } from "../subject/load-subject.ts";
 import { selectRequirements } from "../run/select-requirements.ts";
 import { listLines } from "./list/list-lines.ts";
 import { type Arguments, helpText, parseArguments } from "./parse-arguments.ts";
@@ -33,7 +34,8 @@ export async function main(
     if (error instanceof UsageError) {
       printError(`conformance: ${error.message} (see ${helpCommand(subcommand)})`);
     } else if (error instanceof CannotRunError) {
-      printError(`conformance: cannot run: ${error.message}`);
+      const more = error instanceof ImportError ? " (--verbose shows where)" : "";
+      printError(`conformance: cannot run: ${error.message}${more}`);
     } else {
       throw error;
     }

@@ -1,6 +1,7 @@
 /** Runs one check in stores of its own, and records what happened. */
 
 import { aborted } from "node:util";
+import { leaveMarker } from "../checks/leave-marker.ts";
 import { throughHandle } from "../checks/through-handle.ts";
 import type { CheckSettings } from "../stores/check-settings.ts";
 import { lineage } from "../stores/history/call-history.ts";
@@ -58,7 +59,7 @@ export async function runAttempt(
   scope.history = calls.history;
   const log = comparisonLog();
   if (log !== undefined) calls.history.records = [];
-  const stores = new OpenStores(prepared.subject, settings, { calls, throughHandle });
+  const stores = new OpenStores(prepared.subject, settings, { calls, throughHandle, leaveMarker });
   const record: CheckRecord = { findings: [], notes: new Set(), calls, isOver: false };
 
   const started = performance.now();

@@ -17,7 +17,12 @@ export function completeContext(given: CheckContext): Context {
   const completeStore = (store: Instance): Store => {
     if ("abandon" in store) return store as Store;
     const left: Store["left"] = (by, onStep) => store.left(by, onStep).then(completeStore);
-    const files = { place: missing, replaceFiles: missing, inChildProcess: missing };
+    const files = {
+      place: missing,
+      replaceFiles: missing,
+      startChild: missing,
+      inChildProcess: missing,
+    };
     return extend<Store>(store, { ...hooks, ...files, abandon: async () => {} }, { left });
   };
   const defaults = {

@@ -3,11 +3,12 @@
 import type { StorePlace } from "../subject/store-place.ts";
 import type { CheckContext, Instance, StepListener } from "./check-context.ts";
 import type { RunSize } from "./check-settings.ts";
+import type { ChildStarter } from "./children/start-child.ts";
 import type { Image } from "./files/image.ts";
 import type { StoreProcess } from "./files/store-process.ts";
 
 /** One open store. */
-export interface Store extends Required<Instance> {
+export interface Store extends Required<Instance>, ChildStarter {
   left(by: "crash" | "cutPower", onStep?: StepListener): Promise<Store>;
   /** Gives up the store of a failed case, and its crash images. It neither rejects nor hangs. */
   abandon(): Promise<void>;

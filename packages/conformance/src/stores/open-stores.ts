@@ -24,7 +24,7 @@ import { type Opening, StoreInstance, type StoreOwner } from "./store-instance.t
 import { noteStore } from "./store-notes.ts";
 import { CallLog } from "./timing/call-log.ts";
 import { formatDuration, settleUnlessIdle, timedOut } from "./timing/deadline.ts";
-import { noteLastCall } from "./timing/last-call.ts";
+import { noteCallEnd, noteLastCall } from "./timing/last-call.ts";
 
 /** What went wrong while closing a requirement's stores, one line per problem. */
 export interface Closing {
@@ -36,7 +36,7 @@ export interface Closing {
   readonly isCleanupLate: boolean;
 }
 
-interface OpenStoresOptions extends Partial<Pick<StoreOwner, "throughHandle">> {
+interface OpenStoresOptions extends Partial<Pick<StoreOwner, "throughHandle" | "leaveMarker">> {
   readonly calls?: CallLog;
 }
 
@@ -68,7 +68,7 @@ export class OpenStores {
   constructor(
     subject: Subject,
     { seed, keep = false, noteDirectories }: CheckSettings,
-    { calls = new CallLog(), throughHandle }: OpenStoresOptions = {},
+    { calls = new CallLog(), throughHandle, leaveMarker }: OpenStoresOptions = {},
   ) {
     this.#notes = noteDirectories?.get(subject.name);
     this.#subject = subject;
@@ -79,6 +79,7 @@ export class OpenStores {
       calls,
       keep,
       throughHandle,
+      leaveMarker,
       track: (store, hook, open) => {
         const opening = this.#track(store, hook, open).finally(() => this.#opening.delete(opening));
         this.#opening.add(opening);
@@ -280,12 +281,15 @@ export class OpenStores {
     open: () => Promise<StoreBackend>,
   ): Promise<StoreBackend> {
     if (this.#ended) throw hasEnded();
-    noteLastCall("open");
     const entry = store.start("open", hook, []);
+    noteLastCall("open");
     const opened: unknown = await store.follow(
       entry,
       () => recordOpening(store.driverCalls, hook, open),
-      () => this.#calls.noteRejection(entry),
+      () => {
+        noteCallEnd();
+        this.#calls.noteRejection(entry);
+      },
     );
     if (!isBackend(opened)) {
       throw new CannotRunError(

@@ -6,10 +6,12 @@ import { BackendError, type ResourceRef, type StoreBackend } from "@engenho/sdk"
 import { CannotRunError } from "../subject/cannot-run-error.ts";
 import { isCopyError } from "../subject/copy-error.ts";
 import { errorLine } from "../subject/error-line.ts";
-import { placeOf, type StorePlace } from "../subject/store-place.ts";
+import { placeOf, scratchAddressOf, type StorePlace } from "../subject/store-place.ts";
 import { sourceOf } from "../subject/subject-source.ts";
 import type { Damage, OutsideWriter, StoreContext, Subject } from "../subject/subject.ts";
 import type { Instance, Killed, StepListener } from "./check-context.ts";
+import type { Marker, Target } from "./children/messages.ts";
+import { type Child, type ChildOptions, startChild } from "./children/start-child.ts";
 import type { Store } from "./context.ts";
 import { type Image, writeImage } from "./files/image.ts";
 import { withRepeatedCopies } from "./files/repeated-copies.ts";
@@ -30,6 +32,8 @@ export interface StoreOwner {
   readonly keep: boolean;
   /** Makes an outside writer of a second handle. */
   readonly throughHandle: ((other: StoreBackend, first: StoreBackend) => OutsideWriter) | undefined;
+  /** Writes the resource that a child process must find, and closes the store. */
+  readonly leaveMarker: ((store: Store) => Promise<Omit<Marker, "directory">>) | undefined;
   /** Opens a backend that is closed when the requirement ends. */
   track(
     store: StoreHistory,
@@ -77,6 +81,7 @@ export class StoreInstance implements Store {
   /** Its crash images that are not yet discarded. */
   readonly #images = new Set<StoreInstance>();
   #original: StoreInstance | undefined;
+  #marker: Promise<Marker> | undefined;
 
   constructor(
     owner: StoreOwner,
@@ -165,12 +170,15 @@ export class StoreInstance implements Store {
 
   async killed(script: Script): Promise<Killed> {
     const { subject } = this.#owner;
-    const source = sourceOf(subject);
-    if (source === undefined || subject.reopen === undefined)
+    if (sourceOf(subject) === undefined || subject.reopen === undefined)
       return await this.#crashInProcess(script);
-    await this.backend.close();
+    await this.#childTarget();
     const acknowledged = await this.#history.hook("writeInChildProcessUntilKilled", [], () =>
-      this.#owner.whileOpen((signal) => killProcess(source, this.#context, script, signal)),
+      this.#owner.whileOpen(async (signal) => {
+        const counts = await killProcess(this, script);
+        signal.throwIfAborted();
+        return counts;
+      }),
     );
     return { acknowledged, open: () => this.reopen().then(() => this) };
   }
@@ -190,14 +198,23 @@ export class StoreInstance implements Store {
     });
   }
 
-  async inChildProcess<T>(action: (child: StoreProcess) => Promise<T>): Promise<T> {
-    const source = sourceOf(this.#owner.subject);
-    if (source === undefined) throw new SkipSignal("the subject has no module");
-    await this.#closeOnce();
-    this.#history.hook("useInChildProcess", [], () => {});
-    const { directory, seed } = this.#context;
+  async startChild<Request, Reply>(
+    entry: URL,
+    options: ChildOptions<Reply>,
+  ): Promise<Child<Request>> {
+    const target = await this.#childTarget();
     return await this.#owner.whileOpen(async (signal) => {
-      const child = new StoreProcess({ source, directory, seed, place: this.place() }, signal);
+      const child = await startChild<Request, Reply>(entry, target, options, signal);
+      void this.#owner.whileOpen(() => child.ended);
+      return child;
+    });
+  }
+
+  async inChildProcess<T>(action: (child: StoreProcess) => Promise<T>): Promise<T> {
+    await this.#childTarget();
+    this.#history.hook("useInChildProcess", [], () => {});
+    return await this.#owner.whileOpen(async (signal) => {
+      const child = new StoreProcess(this, signal);
       try {
         return await action(child);
       } finally {
@@ -298,6 +315,28 @@ export class StoreInstance implements Store {
     const images = [...this.#images].map((image) => image.abandon());
     const own = this.#owner.keep ? this.#closeHandles() : this.discard();
     await settleWithin(Promise.allSettled([own, ...images]), abandonMs);
+  }
+
+  /** Closes the handle, and prepares what a child process needs. */
+  async #childTarget(): Promise<Target> {
+    const { subject } = this.#owner;
+    const source = sourceOf(subject);
+    if (source === undefined) throw new SkipSignal("the subject has no module");
+    await this.#closeOnce();
+    const proof =
+      "module" in source
+        ? { marker: await (this.#marker ??= this.#leaveMarker()) }
+        : { scratchAddress: scratchAddressOf(subject) };
+    const { directory, seed } = this.#context;
+    return { source, directory, seed, place: this.place(), proof };
+  }
+
+  async #leaveMarker(): Promise<Marker> {
+    const { subject, leaveMarker } = this.#owner;
+    if (leaveMarker === undefined) throw new SkipSignal("only a check can start a child process");
+    const opening: Opening = { hook: "open", open: (context) => subject.open(context) };
+    const store = await this.#owner.openInstance(opening, undefined);
+    return { ...(await leaveMarker(store)), directory: store.#context.directory };
   }
 
   /** Further calls of `close` would only fill the trace. */

@@ -13,6 +13,9 @@ import { programSubject } from "./program/program-subject.ts";
 import type { Subject } from "./subject.ts";
 import { rememberSource, type SubjectSource } from "./subject-source.ts";
 
+/** A subject module threw while it was imported. The stack of its cause shows where. */
+export class ImportError extends CannotRunError {}
+
 /** Loads in a child process the subject that the parent has loaded. */
 export async function loadSource(source: SubjectSource): Promise<Subject> {
   if ("exec" in source) return await programSubject(source);
@@ -40,10 +43,7 @@ async function importModule(path: string, file: string): Promise<unknown> {
     const module = await importUserModule(pathToFileURL(file).href, import.meta.url);
     return defaultExport(module);
   } catch (error) {
-    const more = "(--verbose shows where)";
-    throw new CannotRunError(`${path}: cannot be imported: ${errorLine(error)} ${more}`, {
-      cause: error,
-    });
+    throw new ImportError(`${path}: cannot be imported: ${errorLine(error)}`, { cause: error });
   }
 }
 

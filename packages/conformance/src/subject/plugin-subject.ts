@@ -12,7 +12,12 @@ import {
 import { CannotRunError } from "./cannot-run-error.ts";
 import { CopyError } from "./copy-error.ts";
 import { storeName } from "./store-name.ts";
-import { directoryOf, type PlacedSubject, scratchDirectory } from "./store-place.ts";
+import {
+  directoryOf,
+  type PlacedSubject,
+  scratchAddress,
+  scratchDirectory,
+} from "./store-place.ts";
 import type { Damage, StoreContext, Subject } from "./subject.ts";
 
 /** Members of a subject that replace or extend those that a plugin provides. */
@@ -117,6 +122,7 @@ export async function scratchSubject(target: PluginTarget): Promise<PlacedSubjec
   return {
     name: scheme,
     [scratchDirectory]: directoryOf(one.key, oneAddress, "conformance-one"),
+    [scratchAddress]: oneAddress,
     open,
     reopen: open,
     ...(one.private !== true && { openExisting: (context) => openScratch(context, false) }),

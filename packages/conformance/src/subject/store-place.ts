@@ -13,9 +13,17 @@ export interface StorePlace {
 /** A symbol, so that it survives `{ ...subject }` without being a hook. */
 export const scratchDirectory: unique symbol = Symbol.for("engenho.conformance.scratchDirectory");
 
+/** Like {@link scratchDirectory}, for the address of a scratch store with a fixed name. */
+export const scratchAddress: unique symbol = Symbol.for("engenho.conformance.scratchAddress");
+
 /** A subject made from a plugin, whose scratch stores lie next to its address. */
 export interface PlacedSubject extends Subject {
   readonly [scratchDirectory]?: string | undefined;
+  readonly [scratchAddress]?: string;
+}
+
+export function scratchAddressOf(subject: PlacedSubject): string | undefined {
+  return subject[scratchAddress];
 }
 
 export function placeOf(subject: PlacedSubject, context: StoreContext): StorePlace {

@@ -6,7 +6,7 @@ import type { Attempt } from "../../verdict/attempt.ts";
 import type { PreparedSubject } from "../prepare/prepare-subject.ts";
 import type { Task } from "../schedule.ts";
 
-/** Sent over IPC and not as arguments, because an address may contain a password. */
+/** Sent through a pipe and not as arguments, because an address may contain a password. */
 export type ToWorker =
   | {
       readonly type: "start";

@@ -1,9 +1,7 @@
 /** Runs tasks in child processes. */
 
-import { type ChildProcess, fork } from "node:child_process";
-import { fileURLToPath } from "node:url";
 import type { CheckSettings } from "../../stores/check-settings.ts";
-import { childNodeOptions } from "../../stores/child-node-options.ts";
+import { type NodeProcess, spawnNode } from "../../stores/children/spawn-node.ts";
 import { settleWithin, timedOut } from "../../stores/timing/deadline.ts";
 import { CannotRunError } from "../../subject/cannot-run-error.ts";
 import { errorLine } from "../../subject/error-line.ts";
@@ -16,16 +14,10 @@ import { concurrencyFor } from "../admission.ts";
 import type { Task } from "../schedule.ts";
 import type { FromWorker, ToWorker } from "./messages.ts";
 
-/** The published package contains JavaScript instead of TypeScript. */
-const workerFile = fileURLToPath(
-  new URL(import.meta.url.endsWith(".ts") ? "./worker.ts" : "./worker.js", import.meta.url),
-);
-
 /** How long an idle worker gets to exit. */
 const graceMs = 10_000;
 
-interface Worker {
-  readonly process: ChildProcess;
+interface Worker extends NodeProcess<ToWorker> {
   /** Receives the attempt of each running task, or undefined if the worker fails. */
   readonly tasks: Map<number, (attempt: Attempt | undefined) => void>;
   readonly exited: Promise<void>;
@@ -62,7 +54,7 @@ export class WorkerPool implements Executor {
     const { measureSlowness: _measureSlowness, ...plain } = settings;
     this.#workers = Array.from({ length: processes }, () => {
       const worker = this.#fork();
-      send(worker, { type: "start", sources, settings: plain });
+      worker.send({ type: "start", sources, settings: plain });
       return worker;
     });
   }
@@ -83,7 +75,7 @@ export class WorkerPool implements Executor {
     const attempt = new Promise<Attempt | undefined>((resolve) => {
       worker.tasks.set(task, resolve);
     });
-    send(worker, {
+    worker.send({
       type: "run",
       task,
       subject: this.#names.indexOf(subject.name),
@@ -91,7 +83,7 @@ export class WorkerPool implements Executor {
       requirement: requirement.id,
       options,
     });
-    const cancel = (): void => send(worker, { type: "cancel", task });
+    const cancel = (): void => worker.send({ type: "cancel", task });
     signal.addEventListener("abort", cancel);
     try {
       return (await attempt) ?? stoppedAttempt;
@@ -114,7 +106,7 @@ export class WorkerPool implements Executor {
     this.#isClosing = true;
     await Promise.all(
       this.#workers.map(async (worker) => {
-        if (worker.process.connected) worker.process.disconnect();
+        worker.disconnect();
         if ((await settleWithin(worker.exited, graceMs)) === timedOut) {
           worker.process.kill("SIGKILL");
           await worker.exited;
@@ -124,20 +116,20 @@ export class WorkerPool implements Executor {
   }
 
   #fork(): Worker {
-    const child = fork(workerFile, {
-      execArgv: childNodeOptions(),
-      serialization: "advanced",
-      stdio: ["ignore", "inherit", "inherit", "ipc"],
-    });
+    const node = spawnNode<ToWorker>(
+      new URL("./worker.ts", import.meta.url),
+      { stdout: "inherit", stderr: "inherit", leadsGroup: false },
+      (message: FromWorker) => this.#receive(worker, message),
+    );
+    const child = node.process;
     const exited = Promise.withResolvers<void>();
     const worker: Worker = {
-      process: child,
+      ...node,
       tasks: new Map(),
       exited: exited.promise,
       hasFailed: false,
       calls: 0,
     };
-    child.on("message", (message: FromWorker) => this.#receive(worker, message));
     child.on("error", (error) => {
       this.#fail(worker, `a worker process failed: ${errorLine(error)}`);
       if (child.pid === undefined) exited.resolve();
@@ -171,9 +163,4 @@ export class WorkerPool implements Executor {
     for (const settle of worker.tasks.values()) settle(undefined);
     worker.tasks.clear();
   }
-}
-
-function send(worker: Worker, message: ToWorker): void {
-  // The callback swallows the error for a dead worker, which its exit event reports.
-  worker.process.send(message, () => {});
 }

@@ -1,8 +1,10 @@
 /** A worker process: loads the subjects, then runs the tasks that the command sends. */
 
+import { Socket } from "node:net";
 import { requirements } from "../../requirements/index.ts";
 import type { Requirement } from "../../requirements/requirement.ts";
 import type { CheckSettings } from "../../stores/check-settings.ts";
+import { descriptors, encodeMessage, listenToParent } from "../../stores/children/channel.ts";
 import { trackHandles } from "../../stores/leaks/handle-tracker.ts";
 import { runOutsideScopes } from "../../stores/leaks/requirement-scope.ts";
 import { captureStrayErrors, strayErrorLine } from "../../stores/leaks/stray-errors.ts";
@@ -13,7 +15,7 @@ import { errorLine } from "../../subject/error-line.ts";
 import { loadSource } from "../../subject/load-subject.ts";
 import type { Subject } from "../../subject/subject.ts";
 import { stoppedAttempt } from "../../verdict/attempt.ts";
-import { usableHooks } from "../prepare/prepare-subject.ts";
+import { prepareSubject, usableHooks } from "../prepare/prepare-subject.ts";
 import { runAttempt } from "../run-attempt.ts";
 import type { FromWorker, ToWorker } from "./messages.ts";
 
@@ -29,8 +31,14 @@ const progressMs = 250;
 const loaded = Promise.withResolvers<Loaded>();
 const running = new Map<number, { cancel: AbortController; done: Promise<void> }>();
 const stopping = new AbortController();
+const firstOpens = new Map<Subject, Promise<unknown>>();
 
-process.on("message", (message: ToWorker) => {
+// Not synchronous, because the command may be paused in a debugger.
+const toCommand = new Socket({ fd: descriptors.toParent, readable: false, writable: true });
+// The command is gone, which the other pipe reports.
+toCommand.on("error", () => {});
+
+const fromCommand = listenToParent((message: ToWorker) => {
   if (message.type === "start") start(message).then(loaded.resolve, refuse);
   else if (message.type === "cancel") running.get(message.task)?.cancel.abort();
   else {
@@ -47,7 +55,7 @@ process.on("SIGINT", () => stopping.abort());
 process.on("SIGTERM", () => stopping.abort());
 
 // The command has finished or died. Either way, remove the stores that are still open.
-process.on("disconnect", () => {
+fromCommand.on("close", () => {
   stopping.abort();
   void Promise.all([...running.values()].map(({ done }) => done)).then(() => process.exit(0));
 });
@@ -78,9 +86,21 @@ async function run(message: Message<"run">, signal: AbortSignal): Promise<void> 
   const ready = await Promise.race([aborted, loaded.promise]);
   if (ready === undefined) return send({ type: "attempt", task, attempt: stoppedAttempt });
 
-  const prepared = { ...message.declared, subject: ready.subjects[message.subject] as Subject };
+  const subject = ready.subjects[message.subject] as Subject;
+  await openOnce(subject, ready.settings);
+  const prepared = { ...message.declared, subject };
   const attempt = await runAttempt(prepared, { ...options, requirement }, ready.settings, signal);
   send({ type: "attempt", task, attempt });
+}
+
+/**
+ * As in the command's process, the first store is opened outside any check, so that no check owns
+ * what a driver makes once for its process. A failure is left for the checks to report.
+ */
+async function openOnce(subject: Subject, settings: CheckSettings): Promise<void> {
+  const opening = firstOpens.get(subject) ?? prepareSubject(subject, settings).catch(() => {});
+  firstOpens.set(subject, opening);
+  await opening;
 }
 
 function refuse(error: unknown): void {
@@ -88,6 +108,5 @@ function refuse(error: unknown): void {
 }
 
 function send(message: FromWorker): void {
-  // The callback swallows the error that occurs if the command is gone.
-  runOutsideScopes(() => process.send?.(message, () => {}));
+  runOutsideScopes(() => toCommand.write(encodeMessage(message)));
 }

@@ -1,44 +1,23 @@
 /** What the store's process does in the tests of its files. */
 
-import type { ChildProcess } from "node:child_process";
-import { subscribe } from "node:diagnostics_channel";
 import { closeSync, constants, openSync, readSync, statSync, writeSync } from "node:fs";
 import { resolve, sep } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { StoreBackend } from "@engenho/sdk";
 import { errorLine } from "../../subject/error-line.ts";
-import { loadSource } from "../../subject/load-subject.ts";
 import type { StorePlace } from "../../subject/store-place.ts";
-import type { Subject } from "../../subject/subject.ts";
+import { descriptors } from "../children/channel.ts";
+import { followHelpers, helpers, serveParent } from "../children/serve-parent.ts";
 import { type FileCall, onFileCall } from "./file-calls.ts";
-import type { Checkpoint, Lifecycle, Moment, Request, Result, Visit } from "./messages.ts";
+import type { Checkpoint, Job, Lifecycle, Moment, Result, Visit } from "./messages.ts";
 
 type Open = () => Promise<StoreBackend>;
 
-/** The descriptor that leads to the observer. */
-const observer = 4;
-
-let subject: Subject | undefined;
-
-/** The processes that the subject has started, and that are still running. */
-const helpers = new Set<number>();
-
-export async function runJob({ target, job }: Request): Promise<Result> {
-  const { source, directory, seed, place } = target;
-  const open: Open = async () => {
-    if (subject?.reopen === undefined) throw new Error("the subject has no reopen()");
-    return await subject.reopen({ directory, seed, step: () => {} });
-  };
-  try {
-    if (subject === undefined) {
-      subject = await loadSource(source);
-      if (job.type === "visit") followHelpers(() => process.send?.({ helpers: [...helpers] }));
-    }
-    process.send?.("loaded");
-    return await (job.type === "visit" ? visit(open, job) : runLifecycle(open, job, place));
-  } catch (error) {
-    return { error: errorLine(error) };
-  }
+export function serveJobs(): void {
+  serveParent<Result>(async (job: Job, { open, place, reply }) => {
+    const running = job.type === "visit" ? visit(open, job) : runLifecycle(open, job, place);
+    reply(await running.catch((error: unknown) => ({ error: errorLine(error) })));
+  });
 }
 
 async function visit(open: Open, { kind, format, write }: Visit): Promise<Result> {
@@ -79,8 +58,8 @@ async function runLifecycle(open: Open, job: Lifecycle, place: StorePlace): Prom
   let acknowledged = 0;
   const checkpoint = (): void => {
     const message: Checkpoint = { phase, acknowledged, helpers: [...helpers] };
-    writeSync(observer, `${JSON.stringify(message)}\n`);
-    readSync(observer, Buffer.alloc(1));
+    writeSync(descriptors.checkpoints, `${JSON.stringify(message)}\n`);
+    readSync(descriptors.checkpoints, Buffer.alloc(1));
   };
   const enter = (next: Moment["phase"]): void => {
     phase = next;
@@ -111,22 +90,6 @@ async function runLifecycle(open: Open, job: Lifecycle, place: StorePlace): Prom
   await reopened.close();
   checkpoint();
   return {};
-}
-
-function followHelpers(onChange: () => void): void {
-  subscribe("child_process", (message) => {
-    const helper = (message as { readonly process: ChildProcess }).process;
-    helper.once("spawn", () => {
-      const { pid } = helper;
-      if (pid === undefined) return;
-      helpers.add(pid);
-      helper.once("exit", () => {
-        helpers.delete(pid);
-        onChange();
-      });
-      onChange();
-    });
-  });
 }
 
 /**

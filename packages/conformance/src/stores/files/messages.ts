@@ -1,19 +1,9 @@
 /** What the suite, the observer and the process that opens the store say to each other. */
 
 import type { ResourceFormat } from "@engenho/sdk";
-import type { StorePlace } from "../../subject/store-place.ts";
-import type { SubjectSource } from "../../subject/subject-source.ts";
 import type { ScriptApply, ScriptCall } from "../kill/script.ts";
 import type { FileChange } from "./changes.ts";
 import type { Image } from "./image.ts";
-
-/** How another process finds a store. */
-export interface Target {
-  readonly source: SubjectSource;
-  readonly directory: string;
-  readonly seed: number;
-  readonly place: StorePlace;
-}
 
 /** Open the store, make the calls in turn, stay idle and close it. Then open and close it again. */
 export interface Lifecycle {
@@ -32,10 +22,7 @@ export interface Visit {
   readonly write?: ScriptApply;
 }
 
-export interface Request {
-  readonly target: Target;
-  readonly job: Lifecycle | Visit;
-}
+export type Job = Lifecycle | Visit;
 
 /** How far a lifecycle has come. */
 export interface Moment {
@@ -65,4 +52,4 @@ export interface Result {
   readonly hasDied?: true;
 }
 
-export type Reply = "loaded" | "progress" | Pick<Checkpoint, "helpers"> | Result;
+export type Reply = "progress" | Result;

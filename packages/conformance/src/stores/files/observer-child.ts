@@ -13,15 +13,23 @@ import { createInterface } from "node:readline";
 import type { Duplex } from "node:stream";
 import { killGroups, send, whilePaused } from "../../subject/program/process-signals.ts";
 import type { StorePlace } from "../../subject/store-place.ts";
+import { descriptors, listenToParent, sendToParent } from "../children/channel.ts";
+import type { FromChild, ToChild } from "../children/messages.ts";
+import { spawnNode } from "../children/spawn-node.ts";
 import { changesBetween, type FileChange } from "./changes.ts";
-import { forkChild } from "./fork-child.ts";
 import { bytesIn, listFiles, type Listing, readImage } from "./image.ts";
-import type { Checkpoint, KillImage, Lifecycle, Reply, Request } from "./messages.ts";
+import type { Checkpoint, KillImage, Lifecycle, Reply, Result } from "./messages.ts";
 
 /** Bounds the memory for the images of each phase. */
 const maxBytesPerPhase = 64 * 2 ** 20;
 
-const child = forkChild("store");
+const { process: child, send: sendToChild } = spawnNode<ToChild<Lifecycle>>(
+  new URL("./store-child.ts", import.meta.url),
+  { stdout: "ignore", stderr: "inherit", leadsGroup: true, hasCheckpoints: true },
+  onChildMessage,
+);
+let place: StorePlace | undefined;
+let observer: Observer | undefined;
 let latest: Checkpoint = { phase: "open", acknowledged: 0, helpers: [] };
 
 function groups(): readonly number[] {
@@ -47,11 +55,11 @@ class Observer {
   #listing: Listing;
   #hasJustPaused = false;
 
-  constructor(place: StorePlace, { imagesPerChange }: Lifecycle) {
-    this.#place = place;
+  constructor(observed: StorePlace, { imagesPerChange }: Lifecycle) {
+    this.#place = observed;
     this.#imagesPerChange = imagesPerChange;
-    this.#listing = listFiles(place);
-    this.#watch("", place.mark);
+    this.#listing = listFiles(observed);
+    this.#watch("", observed.mark);
     this.#watchDirectories();
   }
 
@@ -125,7 +133,14 @@ class Observer {
 }
 
 function reply(message: Reply): void {
-  if (process.connected) process.send?.(message);
+  sendToParent({ type: "reply", reply: message } satisfies FromChild<Reply>);
+}
+
+function onChildMessage(message: FromChild<Result>): void {
+  if (message.type === "reply") reply({ ...message.reply, images: observer?.images ?? [] });
+  // During a lifecycle, the checkpoints say which processes there are.
+  else if (message.type !== "helpers") sendToParent(message);
+  else if (observer === undefined) latest = { ...latest, helpers: message.helpers };
 }
 
 /** Waits for the child, because a lock file may count a zombie's process id as alive. */
@@ -135,25 +150,33 @@ function end(): void {
   child.once("exit", () => process.exit());
 }
 
-process.on("disconnect", end).on("SIGTERM", end);
-process.on("uncaughtException", (error) => reply({ error: error.message }));
-process.once("message", (request: Request & { readonly job: Lifecycle }) => {
-  const observer = new Observer(request.target.place, request.job);
-  const { images } = observer;
-  const checkpoints = child.stdio[4] as Duplex;
+function observe(job: Lifecycle): void {
+  observer = new Observer(place as StorePlace, job);
+  const checkpoints = child.stdio.at(descriptors.checkpoints) as Duplex;
   createInterface({ input: checkpoints }).on("line", (line) => {
     // Whatever has changed by now belongs to the earlier moment.
-    observer.pauseIfChanged();
+    observer?.pauseIfChanged();
     const next = JSON.parse(line) as Checkpoint;
     if (next.phase !== latest.phase || next.acknowledged > latest.acknowledged) reply("progress");
     latest = next;
     checkpoints.write("\n");
   });
-  child.on("message", (message: Reply) =>
-    reply(typeof message === "string" ? message : { ...message, images }),
-  );
-  child.on("exit", (code, signal) =>
-    reply({ images, error: `the process ended (${signal ?? code})` }),
-  );
-  child.send(request);
+}
+
+process.on("SIGTERM", end);
+process.on("uncaughtException", (error) => {
+  if (observer === undefined) end();
+  else reply({ error: error.message });
 });
+child.on("exit", (code, signal) => {
+  if (observer !== undefined)
+    return reply({ images: observer.images, error: `the process ended (${signal ?? code})` });
+  // The parent takes this for the end of the child, which never became ready.
+  killGroups(groups());
+  process.exit(code ?? 1);
+});
+listenToParent((message: ToChild<Lifecycle>) => {
+  if (message.type === "target") place = message.target.place;
+  else observe(message.request);
+  sendToChild(message);
+}).on("close", end);

@@ -36,6 +36,12 @@ export interface Script {
   readonly turns: number;
 }
 
+/** What the child process says while it runs a script. */
+export type ScriptReply =
+  | { readonly type: "acknowledged"; readonly client: number }
+  | { readonly type: "crashing" }
+  | { readonly type: "error"; readonly message: string };
+
 /**
  * Runs a script. Calls `onAnswer` after each acknowledged call and `onEnd` when the kill is due.
  */

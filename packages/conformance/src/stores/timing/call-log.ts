@@ -7,7 +7,7 @@ import type { HistoryEntry } from "../history/history-entry.ts";
 import { noteProgress } from "../leaks/requirement-scope.ts";
 import { blockedMs } from "./blocked-time.ts";
 import { formatDuration } from "./deadline.ts";
-import { noteLastCall } from "./last-call.ts";
+import { noteCallEnd, noteLastCall } from "./last-call.ts";
 
 /** The methods whose results count as progress. */
 const verbs = /^(?:apply|get|list|delete|watch|snapshot|restore|live|close)$/;
@@ -105,6 +105,7 @@ export class CallLog {
   }
 
   #end(entry: HistoryEntry): void {
+    noteCallEnd();
     this.noteRejection(entry);
     this.#pending.delete(entry);
     if (!this.#hasOvertaken(entry)) noteProgress();

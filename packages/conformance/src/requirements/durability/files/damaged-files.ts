@@ -11,6 +11,7 @@ import type { StoreProcess } from "../../../stores/files/store-process.ts";
 import { ExcusedTimeout } from "../../../stores/skip-signal.ts";
 import { recoveryTimeoutMs, resultTimeoutMs } from "../../../stores/timing/result-timeout.ts";
 import { type FilledStore, fillStore, withoutMark } from "./filled-store.ts";
+import { isInAny, prefixTest } from "./kept-bytes.ts";
 
 type File = readonly [path: string, entry: ImageEntry];
 
@@ -99,7 +100,7 @@ class Trials {
       await this.#child.stop();
     }
     const message = `a child process cannot read the undamaged store: ${reason}`;
-    throw new ExcusedTimeout(message, "the subject's module must open the same store there");
+    throw new ExcusedTimeout(message, "the store may depend on more than its files");
   }
 
   async #openDamaged(file: File, what: string): Promise<Outcome> {
@@ -117,10 +118,11 @@ class Trials {
       this.#isProcessSound = error === undefined;
       isAccepted ||= names !== undefined;
       const kept = names?.filter((name) => state.has(name)).length;
+      if (kept !== undefined && kept >= leastKept * state.size) continue;
       const destroyed = destroyedFile(damaged, file[0], readImage(store.place()));
       // A store that refused and changed nothing would only refuse again.
       if (kept === undefined && destroyed === undefined) break;
-      if (kept === undefined || kept >= leastKept * state.size || destroyed === undefined) continue;
+      if (kept === undefined || destroyed === undefined) continue;
       const [path, { bytes }] = destroyed;
       const loss = `its ${ordinal} open had ${kept} of ${state.size} resources and no error`;
       const rest = `the ${bytes.length} bytes that were left in ${withoutMark(store, path)}`;
@@ -151,11 +153,14 @@ function hangMs(visitMs: number): number {
  */
 function destroyedFile(before: Image, damagedPath: string, after: Image): File | undefined {
   const remaining = filesOf(after).map(([, { bytes }]) => bytes);
+  const isKept = prefixTest(remaining);
   // To SQLite an empty file is a new database, so it rightly discards that file's `-wal`.
   const isEmptied = before.get(damagedPath)?.bytes.length === 0;
   const destroyed = filesOf(before)
     .filter(([path]) => !isEmptied || !path.startsWith(`${damagedPath}-`))
-    .filter(([, { bytes }]) => !remaining.some((other) => other.includes(bytes)));
+    .filter(([, { bytes }]) => !isKept(bytes))
+    // A store may also save the damaged file inside another one, such as after a header.
+    .filter(([path, { bytes }]) => path !== damagedPath || !isInAny(remaining, bytes));
   const own = destroyed.find(([path]) => path === damagedPath);
   if (own !== undefined) return own;
   // Zeros are space that was allocated in advance.
