@@ -39,7 +39,7 @@ const source = `
   }, ${beatMs});
 `;
 
-/** Kills this process if its event loop is blocked for ten times the timeout, unless it is debugged. */
+/** Kills this process if its event loop is blocked for ten times the timeout without a debugger. */
 export function startWatchdog(timeoutMs: number): void {
   const limitMs = 10 * timeoutMs;
   const beats = new Int32Array(new SharedArrayBuffer(4));
