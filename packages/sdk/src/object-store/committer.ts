@@ -9,7 +9,6 @@ import { type Change, sizeOf } from "./object-codec.ts";
 import { newId, prepareRecord, roomIn, type StoredRecord } from "./records.ts";
 import type { Replica } from "./replica.ts";
 import type { Requests } from "./requests.ts";
-import { removeFromEmptyLog } from "./strays.ts";
 import { Turns } from "./turns.ts";
 
 /** What a write does to a state. */
@@ -107,10 +106,13 @@ export class Committer {
         history: state.id === undefined ? [] : [state.id],
         changes: [...batch.values()].flatMap(({ changes }) => changes),
       };
-      const isCommitted = await this.#append(commit).catch((error: unknown) => {
-        for (const write of batch.keys()) write.reject(error);
-        throw error;
-      });
+      replica.pending = commit;
+      const isCommitted = await this.#append(commit)
+        .finally(() => (replica.pending = undefined))
+        .catch((error: unknown) => {
+          for (const write of batch.keys()) write.reject(error);
+          throw error;
+        });
       if (isCommitted) {
         const written = { position: BigInt(commit.position), revision: revisionOf(commit) };
         for (const [write, { replaced }] of batch)
@@ -172,8 +174,6 @@ export class Committer {
     try {
       await (isCreated ? replica.confirm(commit) : replica.catchUp());
     } catch (cause) {
-      if (replica.state.position === 0 && commit.position > 1)
-        await removeFromEmptyLog(requests, key).catch(() => {});
       const { code, reason, retryable } = BackendError.from(cause);
       throw new BackendError(code, reason, { retryable, outcome: "unknown", cause });
     }

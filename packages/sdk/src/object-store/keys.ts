@@ -102,13 +102,18 @@ export class Listing {
     }
   }
 
-  /** The end of the log, if these commits are stray. They count once the log has reached them. */
-  endWithout(strays: readonly number[]): number {
-    if (strays.length === 0) return this.last;
-    const commit = this.numbered.findLast((one) => one.isCommit && !strays.includes(one.position));
-    let end = Math.max(commit?.position ?? 0, this.checkpoint?.position ?? 0);
-    while (strays.includes(end + 1)) end++;
-    return end;
+  /** The position of the first commit after this position. */
+  commitAfter(position: number): number | undefined {
+    return this.numbered.find((one) => one.isCommit && one.position > position)?.position;
+  }
+
+  /** In a list of all objects: whether a commit after the checkpoint and before this is missing. */
+  hasGapBefore(position: number): boolean {
+    const start = this.checkpoint?.position ?? 0;
+    const between = this.numbered.filter(
+      (one) => one.isCommit && one.position > start && one.position < position,
+    );
+    return between.length < position - start - 1;
   }
 
   /** Whether the log has, or once had, a commit at this position. */

@@ -143,16 +143,9 @@ export class LogDriver implements Driver {
 
   diagnostics(): Readonly<Record<string, unknown>> {
     const diagnostics = this.#checkpoints.diagnostics();
-    const { strays, lastStray, state } = this.#replica;
-    const ahead = strays.find((position) => position > state.position);
-    const stray = ahead ?? lastStray;
-    if (stray === undefined) return diagnostics;
-    const unless = "unless the store was restored from a backup";
-    const reason =
-      ahead === undefined
-        ? `it does not follow from the commit before it: ${unless}, both have lost their writes, so apply those again`
-        : `${commitKey(state.position + 1)} is missing: ${unless}, put that object back before the next write`;
-    const warning = `${commitKey(stray)} is ignored, because ${reason}`;
+    const { lastStray } = this.#replica;
+    if (lastStray === undefined) return diagnostics;
+    const warning = `${commitKey(lastStray)} is ignored, because it does not follow from the commit before it: unless the store was restored from a backup, both have lost their writes, so apply those again`;
     return { ...diagnostics, warnings: [warning, diagnostics["warnings"] ?? []].flat() };
   }
 

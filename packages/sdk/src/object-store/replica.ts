@@ -2,6 +2,7 @@
 
 import type { StoreChange } from "../backend/index.ts";
 import { BackendError } from "../contract/index.ts";
+import { gapError, removeFromGap } from "./gaps.ts";
 import {
   type CheckpointKey,
   commitKey,
@@ -14,7 +15,7 @@ import { LogState } from "./log-state.ts";
 import { decodeObject, type StoredObject } from "./object-codec.ts";
 import { inParallel, readRecord, type StoredRecord } from "./records.ts";
 import type { Requests } from "./requests.ts";
-import { idOfStray, straysAfter } from "./strays.ts";
+import { idOfStray } from "./strays.ts";
 
 /** Learns of every change to a replica's state. */
 export interface ReplicaObserver {
@@ -66,8 +67,8 @@ export class Replica {
   waiting: readonly WaitingKey[] = [];
   /** Whether the last catch-up failed. The state may then be far behind, or stand before a hole. */
   hasFailed = false;
-  /** The positions of the stray commits that lie beyond the end of the log. */
-  strays: readonly number[] = [];
+  /** The commit that this handle is writing, until the log has confirmed or rejected it. */
+  pending: StoredRecord | undefined;
   /** The position of the last stray commit that the state has passed. */
   lastStray: number | undefined;
   readonly #requests: Requests;
@@ -182,24 +183,23 @@ export class Replica {
         this.#list(this.state.position),
         isSure || this.#isStored(),
       ]);
+      const isRolledBack = !listing.reaches(this.state.position) || !isStored;
+      const wasInGap = (isRolledBack || this.#endsWithPending(fetched)) && (await this.#withdraw());
       this.#takeNoteOf(listing);
       const checkpoint = this.#neededCheckpoint(listing, fetched);
-      if (!listing.reaches(this.state.position) || !isStored) {
+      if (isRolledBack || wasInGap) {
         this.#startAgain();
         [fetched, target] = [nothing, undefined];
         restarts++;
         continue;
       }
       if (!checkpoint && this.#apply(fetched.commits) && fetched.damage !== undefined) {
-        const strays = await straysAfter(this.#requests, listing, this.state.position);
-        // A writer may have filled a gap after it was read. Then the commit is read again.
-        const next = this.state.position + 1;
-        const isNew = listing.reaches(next) && fetched.listing?.reaches(next) === false;
-        if (strays === undefined && !isNew) throw fetched.damage;
-        [this.strays, target] = [strays ?? [], undefined];
+        const damage = this.#lastingDamage(fetched, listing);
+        if (damage !== undefined) throw damage;
+        target = undefined;
         restarts++;
       }
-      target ??= listing.endWithout(this.strays);
+      target ??= listing.last;
       if (checkpoint !== undefined) {
         restarts++;
         fetched = nothing;
@@ -216,6 +216,28 @@ export class Replica {
       fetched = { ...(await this.#fetch(target)), listing };
     }
     throw new BackendError("unavailable", "the log is cleaned up faster than it can be read");
+  }
+
+  /** Whether this handle's pending commit is followed by damage, or by another history. */
+  #endsWithPending({ commits, damage }: Fetched): boolean {
+    const id = this.pending?.id;
+    const index = commits.findIndex((commit) => commit.id === id);
+    if (id === undefined || (index === -1 && this.state.id !== id)) return false;
+    const next = commits[index + 1];
+    return next === undefined ? damage !== undefined : next.history.at(-1) !== id;
+  }
+
+  /** Removes the pending commit if it lies in a gap or behind one, and returns whether it did. */
+  async #withdraw(): Promise<boolean> {
+    return this.pending !== undefined && (await removeFromGap(this.#requests, this.pending));
+  }
+
+  /** Returns undefined if the log has changed since the next commit could not be read. */
+  #lastingDamage(fetched: Fetched, listing: Listing): BackendError | undefined {
+    const next = this.state.position + 1;
+    if (listing.reaches(next)) return fetched.listing?.reaches(next) ? fetched.damage : undefined;
+    const later = listing.commitAfter(next);
+    return later === undefined ? undefined : gapError(next, later);
   }
 
   /** Lists from the state's own position on, which shows whether the log still contains it. */
@@ -238,7 +260,6 @@ export class Replica {
     if (position === 0) this.#observer?.listedAll(listing);
     this.#checkpoint = listing.checkpoint;
     this.waiting = listing.waiting;
-    this.strays = this.strays.filter((one) => one > position && listing.reaches(one));
   }
 
   /** Returns the newest checkpoint if the state cannot, or need not, get there commit by commit. */
@@ -297,7 +318,6 @@ export class Replica {
 
   #startAgain(): void {
     this.state = new LogState();
-    this.strays = [];
     this.#isFresh = true;
     this.#observer?.rolledBack();
   }

@@ -314,7 +314,7 @@ describe("after the bucket is restored from a backup", () => {
     expect(await namesIn(store)).toEqual(["busy", "kept"]);
   });
 
-  test("a write beyond the end of the log is ignored", async () => {
+  test("a write leaves no gap in the log", async () => {
     await using store = await bucket.open();
     await rollBack(store);
     expect((await failure(store.apply("native", body("new")))).code).toBe("unavailable");

@@ -15,7 +15,7 @@ const cases = [1, 2, 3].flatMap((lost) =>
 );
 
 test.for(cases)(
-  "a write after $lost lost and $refilled new commits blocks nothing; its writer dies: $dies",
+  "a write after $lost lost and $refilled new commits loses nothing; its writer dies: $dies",
   async ({ lost, refilled, dies }) => {
     const bucket = new SimulatedBucket();
     let isDying = false;
@@ -39,13 +39,21 @@ test.for(cases)(
 
     isDying = dies;
     expect((await failure(stale.apply("native", body("stray")))).code).toBe("unavailable");
+    if (dies && refilled < lost) {
+      const stray = bucket.keys(/commit/).at(-1) ?? "";
+      expect(await failure(bucket.open())).toMatchObject({
+        code: "corrupt",
+        reason: expect.stringContaining(`${stray} is stray: move it out`),
+      });
+      bucket.objects.delete(stray);
+    }
     expect((await failure(follower.apply("native", body("second")))).code).toBe("unavailable");
     while (names.length < 8) {
       await using fresh = await bucket.open();
       expect([await namesIn(fresh), await namesIn(other)]).toEqual([names, names]);
       await write();
     }
-    expect("warnings" in other.diagnostics()).toBe(refilled <= lost);
+    expect("warnings" in other.diagnostics()).toBe(refilled === lost);
   },
 );
 
@@ -59,22 +67,8 @@ test("a write to a store that has been emptied leaves nothing behind", async () 
   expect(bucket.keys(/commit/)).toEqual([]);
 });
 
-test("a lone commit behind a gap is reported, and counts again once the gap is repaired", async () => {
-  const bucket = new SimulatedBucket();
-  await using writer = await bucket.open();
-  for (const name of ["a", "b", "c"]) await writer.apply("native", body(name));
-  const whole = new Map(bucket.objects);
-  bucket.objects.delete("0000000000000002.commit");
-  await using reader = await bucket.open();
-  expect(reader.diagnostics()["warnings"]).toEqual([
-    expect.stringContaining("2.commit is missing"),
-  ]);
-  bucket.objects = whole;
-  expect(await namesIn(reader)).toEqual(["a", "b", "c"]);
-  expect(reader.diagnostics()["warnings"]).toBeUndefined();
-});
-
-test("busy writers keep every write that began after the backup was put back", async () => {
+test("with busy writers, the store is corrupt or has every write since the restore", async () => {
+  let opened = 0;
   const delays = fc.array(fc.nat(4), { minLength: 31, maxLength: 31 });
   const property = fc.asyncProperty(delays, fc.nat(10), fc.nat(20), async (turns, at, later) => {
     const bucket = new SimulatedBucket();
@@ -96,15 +90,22 @@ test("busy writers keep every write that began after the backup was put back", a
       for (let index = 0; index < 6; index++) {
         const [name, isAfter] = [`w${writer}-${index}`, count >= at + later];
         const [result] = await Promise.allSettled([store.apply("native", body(name))]);
-        if (result.status === "rejected" && result.reason.code !== "unavailable")
+        // There is a gap before a stray commit, until its writer has removed it.
+        if (result.status === "rejected" && !/^(unavailable|corrupt)$/.test(result.reason.code))
           throw result.reason;
         if (result.status === "fulfilled" && isAfter) kept.push(name);
         await settle();
       }
     });
     await Promise.all(writing);
-    await using fresh = await bucket.open();
+    await using fresh = await bucket.open().catch((error) => {
+      expect(error.code).toBe("corrupt");
+      return undefined;
+    });
+    if (fresh === undefined) return;
     expect(await namesIn(fresh)).toEqual(expect.arrayContaining(kept));
+    opened++;
   });
   await fc.assert(property, { numRuns: 60 });
+  expect(opened).toBeGreaterThan(40);
 });

@@ -1,0 +1,51 @@
+/** A gap is a missing commit before a later one. No write fills it, and no reader passes it. */
+
+import { BackendError } from "../contract/index.ts";
+import { commitKey, Listing } from "./keys.ts";
+import { decodeObject } from "./object-codec.ts";
+import type { StoredRecord } from "./records.ts";
+import type { Requests } from "./requests.ts";
+import { idOfStray } from "./strays.ts";
+
+/**
+ * The log cannot show whether a commit was lost or the later one is stray, so the error names both
+ * repairs. Neither deletes anything.
+ */
+export function gapError(missing: number, later: number): BackendError {
+  const [missingKey, laterKey] = [commitKey(missing), commitKey(later)];
+  const problem = `the object ${missingKey} is missing, although ${laterKey} exists`;
+  const ifLost = "put it back from a backup, or restore a snapshot into a new store";
+  const ifStray = `only if the objects were restored under a running writer, ${laterKey} is stray: move it out of the store`;
+  return new BackendError("corrupt", `${problem}: ${ifLost}; ${ifStray}`);
+}
+
+/**
+ * A writer creates its commit before it lists the log, so the commit may lie in a gap or behind
+ * one. This removes it from there, which leaves the log as the writer found it.
+ *
+ * @param commit This handle's commit, which has not been acknowledged.
+ * @returns Whether it was removed.
+ */
+export async function removeFromGap(requests: Requests, commit: StoredRecord): Promise<boolean> {
+  const { position, id } = commit;
+  const listing = new Listing(await requests.list(""));
+  if (listing.last <= position && !listing.hasGapBefore(position)) return false;
+  const key = commitKey(position);
+  const own = await requests.get(key);
+  if (own === undefined || decodeObject(key, own).id !== id) return false;
+  if (await isFollowed(requests, commit)) return false;
+  await requests.remove([key]);
+  return true;
+}
+
+/** Whether another commit depends on this one, directly or by way of a stray one. */
+async function isFollowed(requests: Requests, { position, id }: StoredRecord): Promise<boolean> {
+  const [next, second] = await Promise.all(
+    [commitKey(position + 1), commitKey(position + 2)].map(async (key) => {
+      const bytes = await requests.get(key);
+      return bytes && decodeObject(key, bytes);
+    }),
+  );
+  if (next === undefined) return false;
+  return next.history.at(-1) === id || second?.history.at(-1) === idOfStray(id, next.id);
+}

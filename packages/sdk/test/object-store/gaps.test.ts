@@ -1,0 +1,132 @@
+/** A log that has lost objects: no write fills a gap, and no reader passes one in silence. */
+
+import { BackendError, type StoreBackend } from "@engenho/sdk";
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { body, failure, settle } from "../backend/support.ts";
+import { type Network, SimulatedBucket } from "./simulated-bucket.ts";
+
+const commitKey = (position: number) => `${`${position}`.padStart(16, "0")}.commit`;
+const positionOf = (key: string) => Number(key.slice(0, 16));
+
+async function namesIn(store: StoreBackend): Promise<string[]> {
+  return (await store.list("Job", undefined, "native")).items.map((item) => item.ref.name);
+}
+
+const namesUpTo = (count: number) =>
+  Array.from({ length: count }, (_, index) => `n${`${index + 1}`.padStart(2, "0")}`);
+
+/** Makes one commit for each name. The handle that it returns has seen only the first `seen`. */
+async function fill(bucket: SimulatedBucket, count: number, seen: number, network?: Network) {
+  await using writer = await bucket.open();
+  const write = async (names: readonly string[]) => {
+    for (const name of names) {
+      await writer.apply("native", body(name, "x".repeat(3_000)));
+      await settle();
+    }
+  };
+  await write(namesUpTo(seen));
+  const stale = await bucket.open(network);
+  await write(namesUpTo(count).slice(seen));
+  return stale;
+}
+
+test.for([{ lost: [5] }, { lost: [2, 3, 4, 5] }])(
+  "the error names the first lost commit of $lost",
+  async ({ lost }) => {
+    const bucket = new SimulatedBucket();
+    await (await fill(bucket, 6, 6)).close();
+    for (const position of lost) bucket.objects.delete(commitKey(position));
+    const { code, reason } = await failure(bucket.open());
+    expect(code).toBe("corrupt");
+    expect(reason).toContain(`${commitKey(lost[0] ?? 0)} is missing, although ${commitKey(6)}`);
+  },
+);
+
+test.for([false, true])(
+  "a writer that has not seen a lost commit leaves the gap; its reply is lost: %s",
+  async (losesReply) => {
+    const bucket = new SimulatedBucket();
+    await using stale = await fill(bucket, 6, 4, async ({ key, method }, send) => {
+      const result = send();
+      if (!losesReply || method !== "create" || !key.endsWith(".commit")) return result;
+      throw new BackendError("unavailable", "reset", { retryable: false, outcome: "unknown" });
+    });
+    bucket.objects.delete(commitKey(5));
+    const damaged = new Map(bucket.objects);
+    expect((await failure(stale.apply("native", body("new")))).code).toBe("corrupt");
+    expect(bucket.objects).toEqual(damaged);
+  },
+);
+
+test("a writer keeps its commit if another has built on it before the loss", async () => {
+  const bucket = new SimulatedBucket();
+  let lost: Uint8Array | undefined;
+  await using slow = await fill(bucket, 2, 2, async ({ key, method }, send) => {
+    const result = send();
+    if (method !== "create" || key !== commitKey(3)) return result;
+    await using other = await bucket.open();
+    await other.apply("native", body("n04"));
+    lost = bucket.objects.get(commitKey(2));
+    bucket.objects.delete(commitKey(2));
+    return result;
+  });
+  expect((await failure(slow.apply("native", body("n03")))).code).toBe("corrupt");
+  bucket.objects.set(commitKey(2), lost as Uint8Array);
+  await using fresh = await bucket.open();
+  expect(await namesIn(fresh)).toEqual(namesUpTo(4));
+});
+
+test("any loss before a surviving commit is reported, until the objects are put back", async () => {
+  const seen = { gaps: 0, harmless: 0, withParts: 0, withCheckpoints: 0 };
+  const log = fc.record({
+    count: fc.oneof(fc.integer({ min: 2, max: 8 }), fc.integer({ min: 16, max: 36 })),
+    behind: fc.nat(6),
+    // Counted from the end, where losses are hardest to tell from a shorter log.
+    losses: fc.uniqueArray(fc.oneof(fc.nat(6), fc.nat(50)), { minLength: 1, maxLength: 8 }),
+  });
+  const property = fc.asyncProperty(log, async ({ count, behind, losses }) => {
+    const bucket = new SimulatedBucket();
+    bucket.maxObjectBytes = 65_536;
+    const staleAt = Math.max(0, count - behind);
+    await using stale = await fill(bucket, count, staleAt);
+    const whole = new Map(bucket.objects);
+    const keys = bucket.keys(/^\d/);
+    for (const index of losses) bucket.objects.delete(keys.at(-1 - (index % keys.length)) ?? "");
+    const damaged = new Map(bucket.objects);
+    const last = Math.max(0, ...bucket.keys(/commit|checkpoint/).map(positionOf));
+    const start = Math.max(0, ...bucket.keys(/checkpoint/).map(positionOf));
+    const lost = keys.filter((key) => !damaged.has(key));
+    const gaps = lost
+      .filter((key) => key.endsWith("commit"))
+      .map(positionOf)
+      .filter((position) => position > start && position < last);
+    const lacksPart = lost.some((key) => key.includes("part") && positionOf(key) === start);
+    if (keys.some((key) => key.includes("part"))) seen.withParts++;
+    if (start > 0) seen.withCheckpoints++;
+
+    if (gaps.length > 0 || lacksPart) {
+      seen.gaps++;
+      expect((await failure(bucket.open())).code).toBe("corrupt");
+      // A handle that has read the lost objects does not need them.
+      if (gaps.some((position) => position >= staleAt)) {
+        for (const name of ["first", "second"]) await failure(stale.apply("native", body(name)));
+        await failure(namesIn(stale));
+      }
+      expect(bucket.objects).toEqual(damaged);
+    } else {
+      seen.harmless++;
+      await using reader = await bucket.open();
+      expect(await namesIn(reader)).toEqual(namesUpTo(last));
+    }
+
+    for (const [key, bytes] of whole) if (!bucket.objects.has(key)) bucket.objects.set(key, bytes);
+    await using repaired = await bucket.open();
+    await repaired.apply("native", body("next"));
+    expect(await namesIn(repaired)).toEqual([...namesUpTo(count), "next"]);
+    expect(repaired.diagnostics()["warnings"]).toBeUndefined();
+    await expect.poll(() => namesIn(stale)).toEqual([...namesUpTo(count), "next"]);
+  });
+  await fc.assert(property, { numRuns: process.env["SOAK"] === "true" ? 3_000 : 50 });
+  expect(Math.min(...Object.values(seen))).toBeGreaterThan(0);
+});
