@@ -1,6 +1,6 @@
 /** A server does not silently present a lost store as an empty cluster. */
 
-import { readdir } from "node:fs/promises";
+import { readdir, truncate } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { configMap, engenho, fileWith, storeWith, temporaryDirectory } from "./support.ts";
@@ -37,3 +37,18 @@ describe.for(["kubernetes", "etcd"])("a server of the protocol %s", (protocol) =
     },
   );
 });
+
+test.for([["a"], ["a", "b"]].map((damaged) => ({ damaged })))(
+  "a store of two objects is not empty if $damaged are damaged",
+  async ({ damaged }) => {
+    const store = await storeWith(configMap("a") + configMap("b"));
+    for (const name of damaged)
+      await truncate(join(store, `ConfigMap/default/${name}.envelope`), 40);
+    for (const flags of [[], ["--must-exist"]]) {
+      const { status, stderr } = await engenho("serve", store, "--port", "0", ...flags);
+      expect(status, stderr).toBe(0);
+      expect(stderr).toContain("a.envelope is damaged");
+      expect(stderr).not.toContain("empty store");
+    }
+  },
+);

@@ -17,8 +17,11 @@ import type { Match } from "./rules/compare.ts";
 import type { Decision } from "./rules/decide.ts";
 import { expendableKinds } from "./rules/layout.ts";
 
-/** A move or restore that makes no progress for this long is taken over. */
-const stalledMs = 3_000;
+/**
+ * A move or restore that makes no progress for this long is taken over. A mover first reads every
+ * revision, which takes seconds on a slow store and shows no progress.
+ */
+const stalledMs = 15_000;
 const pollMs = 250;
 
 /** One line for each kind and pair of parts, such as `Secret: moved 2 from ./rest to ./secrets`. */

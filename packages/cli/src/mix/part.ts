@@ -4,6 +4,7 @@ import { RecordSlot } from "@engenho/faces/internal";
 import { BackendError, redactAddress, type StoreBackend } from "@engenho/sdk";
 import { SharedCall } from "@engenho/sdk/internal";
 import type { PartPlan } from "../cluster-file/read-cluster-file.ts";
+import { isEmptyStore } from "../stores/is-empty.ts";
 import { at } from "../files/read-input.ts";
 import {
   emptyStandIn,
@@ -82,7 +83,7 @@ export class Part {
   }
 
   get isEmpty(): boolean {
-    return this.store.resourceCount() === 0;
+    return isEmptyStore(this.store);
   }
 
   /** The record as it was last read or written. Later damage does not replace it. */

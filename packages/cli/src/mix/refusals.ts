@@ -83,7 +83,7 @@ export function lossOf(problem: Problem): string | undefined {
 function describe(parts: Parts, decision: Decision, problem: Problem): string | undefined {
   switch (problem.code) {
     case "missing":
-      return describeMissing(parts, decision, problem.match);
+      return describeMissing(parts, problem.match);
     case "old":
       return describeOld(decision, problem.match);
     case "copy": {
@@ -130,14 +130,11 @@ function describeOld({ matches }: Decision, match: Match): string {
     : `${problem}, so it may lack resources or have deleted ones: use the current one`;
 }
 
-function describeMissing(parts: Parts, { layout, file }: Decision, { part, store }: Match): string {
-  const isLastWriter = layout?.writer === file.writer;
+function describeMissing(parts: Parts, { part, store }: Match): string {
   if (store === undefined) {
-    // Retiring the part through any other file could empty a mix that is in use.
-    const fix = isLastWriter
-      ? `move its resources with retired: [${JSON.stringify(part.address)}]`
-      : "use the cluster file that has it";
-    return `the part ${part.address} is no longer in the file: correct its address, or ${fix}`;
+    // Retiring a part empties it, and this file may belong to a copy of the mix.
+    const retire = `if no other mix uses it, move its resources with retired: [${JSON.stringify(part.address)}]`;
+    return `the part ${part.address} is no longer in the file: correct its address, use the cluster file that has it, or, ${retire}`;
   }
   const absence = parts.all.find(({ address }) => address === store.address)?.absence;
   const failure = absence?.code === "internal" ? ` (${absence.reason})` : "";

@@ -3,6 +3,7 @@
 import { BackendError, type StoreBackend } from "@engenho/sdk";
 import { etcdRecordKinds } from "@engenho/sdk/internal";
 import type { Terminal } from "../command.ts";
+import { isEmptyStore } from "../stores/is-empty.ts";
 import { visible } from "../terminal/visible.ts";
 
 interface Served {
@@ -28,7 +29,7 @@ export async function openServed(
     throw new BackendError("not_found", `${cause.reason}; ${advice}`, { cause });
   });
   try {
-    if (mustExist && store.resourceCount() === 0)
+    if (mustExist && isEmptyStore(store))
       throw new BackendError("not_found", `${name} is empty: check the address; ${advice}`);
     if (await hasNoObjects(store)) terminal.log(visible(`${name} is a new or empty store`));
     return store;
@@ -40,6 +41,7 @@ export async function openServed(
 
 /** An etcd face leaves its record even in a store that no client has used. */
 async function hasNoObjects(store: StoreBackend): Promise<boolean> {
+  if (store.diagnostics().counts.damaged > 0) return false;
   const count = store.resourceCount();
   return count === 0 || (count === 1 && (await store.kinds?.())?.[0] === etcdRecordKinds.state);
 }

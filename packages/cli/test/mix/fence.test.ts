@@ -2,10 +2,10 @@
 
 import { readFileSync, utimesSync, writeFileSync } from "node:fs";
 import { createKubeFace } from "@engenho/kube-face";
-import type { StoreBackend } from "@engenho/sdk";
-import { assert, expect, test } from "vitest";
+import { type StoreBackend, systemClock } from "@engenho/sdk";
+import { assert, expect, test, vi } from "vitest";
 import { contentAt, entryOf, open, run, runUntil, shownBy, workspace } from "./processes.ts";
-import { copyOf, volumes } from "./volumes.ts";
+import { copyOf, onHost, volumes } from "./volumes.ts";
 
 const [login, settings] = ["Secret default/login", "ConfigMap default/settings"];
 const stored = { [login]: 1, [settings]: 1 };
@@ -264,4 +264,42 @@ test("a running handle completes a move by its own routes whose mover was killed
   await put(direct, "Secret default/stray", 2);
   await (await runUntil(["serve", first], ({ kind }) => kind === "Secret")).kill();
   expect((await server.list("Secret", undefined, "json")).items).toHaveLength(2);
+});
+
+test("a restore drill on a second host leaves a running original alone", async () => {
+  const { file, first, snapshot } = await mixWith(routing(["Secret"], "vol:dir"));
+  await using production = await open(first);
+  volumes.set(onHost("vol:dir", "drill"), copyOf(volumes.get("vol:dir")));
+  volumes.set("vol:dump", copyOf(volumes.get("vol:one")));
+  await put(production, settings, 2);
+  const drill = file(routing(["Secret"], "vol:dir", "vol:dump"));
+  const args = ["restore", drill, snapshot({ [login]: 9 }), "--replace"];
+  expect(await run(args, { HOST: "drill" })).toMatchObject(succeeded);
+  await put(production, settings, 3);
+  await production.close();
+  expect(await shownBy(first)).toEqual({ [login]: 1, [settings]: 3 });
+});
+
+test("a file that reverts a move on another host is told how to keep the resources", async () => {
+  const { file } = await mixWith(routing(["Secret"], "vol:dir"));
+  const { output } = await run(["serve", file({ otherwise: "vol:one" })]);
+  const retired = JSON.parse(/retired: (\[.*?\])/.exec(output)?.[1] ?? "[]");
+  const reverted = file({ otherwise: "vol:one", retired });
+  expect(await run(["serve", reverted])).toMatchObject(succeeded);
+  expect(contentAt("vol:one")).toEqual(stored);
+});
+
+test("a mover that shows no progress for ten seconds keeps its move", async () => {
+  const { file } = await mixWith(before);
+  const next = file(after);
+  const mover = await runUntil(["serve", next], ({ kind }) => kind === "Secret");
+  let waitedMs = 0;
+  vi.mocked(systemClock.setTimeout).mockImplementation((callback, ms) => {
+    if (ms > 250) return setTimeout(callback, ms);
+    waitedMs += ms;
+    return waitedMs < 10_000 ? setTimeout(callback) : mover.resume().then(callback);
+  });
+  expect(await run(["serve", next])).toMatchObject(succeeded);
+  expect(await mover.resume()).toMatchObject(succeeded);
+  expect(waitedMs).toBeGreaterThanOrEqual(10_000);
 });

@@ -82,6 +82,10 @@ export class World {
     return (await this.start(args)).end("resume");
   }
 
+  emptySnapshot(): string {
+    return this.#workspace.snapshot({});
+  }
+
   restore(file: File, at?: number) {
     const value = ++this.#serial;
     const content = Object.fromEntries(keys.map((key) => [key, value]));

@@ -81,7 +81,7 @@ test("a restore rebuilds a part in another directory, beside a damaged one", asy
   const [original, site] = [await siteWith(split), await siteWith(split, "")];
   await cp(original.path("rest"), site.path("rest"), { recursive: true });
   await site.route("./rest");
-  expect(await site.refusal()).not.toContain("retired");
+  expect(await site.refusal()).toContain("if no other mix uses it");
   await site.route(split);
   await writeFile(await site.fileOf("rest", "settings"), "");
   expect(await engenho("copy", original.file, site.file, "--replace")).toMatchObject({ status: 0 });

@@ -7,8 +7,8 @@
 import fc from "fast-check";
 import { assert, expect, test } from "vitest";
 import { type File, World } from "./model-world.ts";
-import { workspace } from "./processes.ts";
-import { copyOf, type Volume, volumes } from "./volumes.ts";
+import { run, workspace } from "./processes.ts";
+import { copyOf, onHost, type Volume, volumes } from "./volumes.ts";
 
 const pools = [
   ["vol:a", "vol:b", "vol:c"],
@@ -98,6 +98,30 @@ async function useCopy(world: World, { choice, second, ...first }: Episode) {
   await discard(world, original);
 }
 
+/** A second host has copies of all parts, and its directories have the same addresses. */
+async function drill(world: World, { choice, second }: Episode) {
+  const { homes } = world.current;
+  const addresses = homes.map((one) => (one.includes("dir") ? one : `${one}drill`));
+  const copies = addresses.map((one) => onHost(one, "second"));
+  for (const [at, copy] of copies.entries())
+    volumes.set(copy, copyOf(volumes.get(homes[at] ?? "")));
+  if (second) await world.use(world.current, choice);
+
+  const writes = () => homes.map((one) => volumes.get(one)?.log.length);
+  const before = writes();
+  const { path } = world.file(addresses);
+  const isRestore = second !== null || choice % 2 === 0;
+  const args = isRestore ? ["restore", path, world.emptySnapshot(), "--replace"] : ["serve", path];
+  const { status, output } = await run(args, { HOST: "second" });
+  assert.equal(status, 0, output);
+  assert.deepEqual(writes(), before, "the drill has written to an original");
+  for (const copy of copies) volumes.delete(copy);
+  if (homes.some((one) => one.includes("dir")) && homes.some((one) => !one.includes("dir")))
+    world.count("drills with a directory and a shared part");
+  await world.traffic(choice);
+  await world.settle(world.current);
+}
+
 async function losePart(world: World, { choice, backups }: Episode) {
   const address = partOf(world.current, choice);
   if (address === undefined) return;
@@ -147,8 +171,10 @@ test("no move, restore, copy or old file loses a write", { timeout: 3_600_000 },
       for (const { type, homes, ...rest } of all) {
         await world.settle(world.current);
         await world.use(world.current, rest.choice + 2);
-        await type(world, { ...rest, homes: at(homes), backups });
+        const step = { ...rest, homes: at(homes), backups };
+        await type(world, step);
         await world.check();
+        if (rest.choice % 7 === 0) await drill(world, step);
       }
     } catch (cause) {
       throw new Error(world.trace.join("\n"), { cause });
@@ -161,6 +187,7 @@ test("no move, restore, copy or old file loses a write", { timeout: 3_600_000 },
   expect(Object.keys(counts).sort()).toEqual([
     "acknowledged writes",
     "advised commands",
+    "drills with a directory and a shared part",
     "fenced writes",
     "old files",
     "replaced movers",

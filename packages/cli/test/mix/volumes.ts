@@ -43,13 +43,19 @@ export function copyOf(volume: Volume | undefined): Volume {
   return { entries: new Map(volume?.entries), log: [], requests: 0 };
 }
 
+/** Each host has its own directories, at the same addresses. */
+export function onHost(address: string, host: string | undefined): string {
+  return host !== undefined && address.startsWith("vol:dir") ? `${address}/${host}` : address;
+}
+
 export const plugin: BackendPlugin = {
   version: 1,
   parse: (address, context) => ({
     key: address,
     async open({ create, defaultNamespace }) {
       // What follows `@` is another spelling of the same store.
-      const name = address.replace(/@.*/, "");
+      const spelling = address.replace(/@.*/, "");
+      const name = onHost(spelling, context.environment["HOST"]);
       if (name === context.environment["UNREACHABLE"])
         throw new BackendError("unavailable", "down");
       if (create && !volumes.has(name)) volumes.set(name, copyOf(undefined));
