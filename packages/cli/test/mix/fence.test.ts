@@ -294,10 +294,10 @@ test("a mover that shows no progress for ten seconds keeps its move", async () =
   const next = file(after);
   const mover = await runUntil(["serve", next], ({ kind }) => kind === "Secret");
   let waitedMs = 0;
-  vi.mocked(systemClock.setTimeout).mockImplementation((callback, ms) => {
-    if (ms > 250) return setTimeout(callback, ms);
+  vi.mocked(systemClock.setTimeout).mockImplementation((wake, ms) => {
+    if (ms > 250) return setTimeout(wake, ms);
     waitedMs += ms;
-    return waitedMs < 10_000 ? setTimeout(callback) : mover.resume().then(callback);
+    return waitedMs < 10_000 ? setTimeout(wake) : mover.resume().then(wake);
   });
   expect(await run(["serve", next])).toMatchObject(succeeded);
   expect(await mover.resume()).toMatchObject(succeeded);

@@ -2,7 +2,7 @@
 
 import { BackendError, type StoreBackend } from "@engenho/sdk";
 import fc from "fast-check";
-import { expect, test } from "vitest";
+import { assert, expect, test } from "vitest";
 import { body, failure, settle } from "../backend/support.ts";
 import { type Network, SimulatedBucket } from "./simulated-bucket.ts";
 
@@ -107,17 +107,17 @@ test("any loss before a surviving commit is reported, until the objects are put 
 
     if (gaps.length > 0 || lacksPart) {
       seen.gaps++;
-      expect((await failure(bucket.open())).code).toBe("corrupt");
+      assert.equal((await failure(bucket.open())).code, "corrupt");
       // A handle that has read the lost objects does not need them.
       if (gaps.some((position) => position >= staleAt)) {
         for (const name of ["first", "second"]) await failure(stale.apply("native", body(name)));
         await failure(namesIn(stale));
       }
-      expect(bucket.objects).toEqual(damaged);
+      assert.deepEqual(bucket.objects, damaged);
     } else {
       seen.harmless++;
       await using reader = await bucket.open();
-      expect(await namesIn(reader)).toEqual(namesUpTo(last));
+      assert.deepEqual(await namesIn(reader), namesUpTo(last));
     }
 
     for (const [key, bytes] of whole) if (!bucket.objects.has(key)) bucket.objects.set(key, bytes);

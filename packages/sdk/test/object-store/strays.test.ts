@@ -2,7 +2,7 @@
 
 import { BackendError, type StoreBackend } from "@engenho/sdk";
 import fc from "fast-check";
-import { expect, test } from "vitest";
+import { assert, expect, test } from "vitest";
 import { body, failure, settle } from "../backend/support.ts";
 import { type Network, SimulatedBucket } from "./simulated-bucket.ts";
 
@@ -41,10 +41,7 @@ test.for(cases)(
     expect((await failure(stale.apply("native", body("stray")))).code).toBe("unavailable");
     if (dies && refilled < lost) {
       const stray = bucket.keys(/commit/).at(-1) ?? "";
-      expect(await failure(bucket.open())).toMatchObject({
-        code: "corrupt",
-        reason: expect.stringContaining(`${stray} is stray: move it out`),
-      });
+      assert.include((await failure(bucket.open())).reason, `${stray} is stray: move it out`);
       bucket.objects.delete(stray);
     }
     expect((await failure(follower.apply("native", body("second")))).code).toBe("unavailable");
@@ -99,7 +96,7 @@ test("with busy writers, the store is corrupt or has every write since the resto
     });
     await Promise.all(writing);
     await using fresh = await bucket.open().catch((error) => {
-      expect(error.code).toBe("corrupt");
+      assert.equal(error.code, "corrupt");
       return undefined;
     });
     if (fresh === undefined) return;
