@@ -20,8 +20,11 @@ export interface CacheUpdater {
   put(entry: Entry, written: Written | void): Promise<Revision>;
   /** A resource was removed. */
   removed(ref: ResourceRef, written: Written | void): Promise<void>;
-  /** Everything was replaced at once. */
-  replaced(entries: readonly Entry[], written: Written | void): Promise<void>;
+  /**
+   * Everything was replaced at once, which took `writeMs`. It may also resolve in an outage that
+   * lasts until readers can see the result.
+   */
+  replaced(entries: readonly Entry[], written: Written | void, writeMs: number): Promise<void>;
   /**
    * `replaceAll` failed with an unknown outcome. Throws StoreFailedError if the result cannot be
    * determined.

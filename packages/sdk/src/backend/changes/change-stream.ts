@@ -56,6 +56,8 @@ export class ChangeStream {
   readonly #aborted: AbortedConnections;
   /** A gap that the SDK has inferred. The next attempt reloads instead of connecting. */
   #inferredGap: Gap | undefined;
+  /** The position of a restore that has succeeded during an outage, until readers see it. */
+  #restored: Position | undefined;
 
   /** Loads the store and starts the stream. Resolves when the cache holds a consistent state. */
   static async open(parts: ChangeStreamParts): Promise<ChangeStream> {
@@ -107,7 +109,8 @@ export class ChangeStream {
       (reason) => this.#inferGap({ type: "gap", reason, isOtherHistory: true }),
     );
     const giveUp = (error: BackendError): void => this.#giveUp(error);
-    this.#outage = new Outage({ lifecycle, clock, timeoutMs, giveUp });
+    const isBehind = (): boolean => this.#restored !== undefined;
+    this.#outage = new Outage({ lifecycle, clock, timeoutMs, giveUp, isBehind });
     lifecycle.whenFailed((failure) => this.#end(failure));
   }
 
@@ -183,6 +186,33 @@ export class ChangeStream {
     this.#waiters.reach(position);
     this.#head.changedAt(position);
     this.#liveness.advanced();
+  }
+
+  /**
+   * Resolves when readers see a restore that the system has committed. An outage does not fail it:
+   * it waits for a reload within that reload's time limit, and otherwise leaves the handle
+   * unavailable until readers see the restore.
+   *
+   * @param writeMs How long the system took to store it.
+   */
+  async waitForRestore(position: Position, writeMs: number): Promise<void> {
+    this.#reloader.expect(writeMs);
+    const deadline = this.#clock.now() + this.#reloader.timeoutMs;
+    try {
+      await this.waitFor(position);
+    } catch (error) {
+      if (error instanceof RollbackError || this.#ending.signal.aborted) throw error;
+      if (this.#waiters.hasReached(position)) return;
+      this.#restored = position;
+      this.#liveness.expect(position);
+      while (this.#restored !== undefined && (this.#isLoading || this.#staged !== undefined)) {
+        const leftMs = deadline - this.#clock.now();
+        if (leftMs <= 0 || this.#ending.signal.aborted) return;
+        const over = new AbortController();
+        await settledWithin(this.#clock, this.#waiters.wait(position, over.signal), leftMs);
+        over.abort();
+      }
+    }
   }
 
   /** Calls a driver method, and cancels it after the time limit or when the stream is closed. */
@@ -354,6 +384,8 @@ export class ChangeStream {
     const load = this.#staged;
     if (load === undefined || !load.isReady || this.#ending.signal.aborted) return;
     this.#staged = undefined;
+    // Even at a lower position, because the system may have lost the restore since.
+    this.#restored = undefined;
     this.#state.replace(load.content);
     this.#head.reset();
     const isOtherHistory = this.#waiters.isSuspended;
@@ -382,6 +414,7 @@ export class ChangeStream {
   /** Records that readers now see this position. */
   #advance(position: Position): void {
     this.#waiters.reach(position);
+    if (this.#restored !== undefined && position >= this.#restored) this.#restored = undefined;
     this.#outage.proven();
     this.#progressed();
   }

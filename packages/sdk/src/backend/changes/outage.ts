@@ -19,6 +19,8 @@ export interface OutageParts {
   readonly timeoutMs: number;
   /** Called when an outage begins, to fail everything that is waiting. */
   readonly giveUp: (error: BackendError) => void;
+  /** Whether readers would miss a restore that has succeeded, so that the outage must last. */
+  readonly isBehind: () => boolean;
 }
 
 /**
@@ -29,6 +31,7 @@ export interface OutageParts {
 export class Outage {
   readonly #lifecycle: Lifecycle;
   readonly #giveUp: (error: BackendError) => void;
+  readonly #isBehind: () => boolean;
   readonly #timeout: Timeout;
   /** Proves an idle connection after half of `timeoutMs`. */
   readonly #probation: Timeout;
@@ -43,9 +46,10 @@ export class Outage {
   #cause: Error = new StreamTimeout("driver.changes did not connect in time");
   #error: BackendError | undefined;
 
-  constructor({ lifecycle, clock, timeoutMs, giveUp }: OutageParts) {
+  constructor({ lifecycle, clock, timeoutMs, giveUp, isBehind }: OutageParts) {
     this.#lifecycle = lifecycle;
     this.#giveUp = giveUp;
+    this.#isBehind = isBehind;
     this.#timeout = new Timeout(clock, timeoutMs, () => this.#timeUp());
     this.#probation = new Timeout(clock, timeoutMs / 2, () => this.proven());
   }
@@ -142,6 +146,7 @@ export class Outage {
   #end(): void {
     this.#timeout.end();
     this.#isOverdue = false;
+    if (this.#isBehind()) return;
     this.#error = undefined;
     this.#lifecycle.recovered();
   }

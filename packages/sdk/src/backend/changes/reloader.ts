@@ -32,6 +32,11 @@ export class Reloader {
     return this.#timeoutMs;
   }
 
+  /** Storing the contents took this long, so loading them will take about as long. */
+  expect(writeMs: number): void {
+    this.#timeoutMs = Math.max(this.#timeoutMs, this.#timeoutAfter(writeMs));
+  }
+
   /** Aborts the connection if the load takes too long. */
   async load(connection: Connection): Promise<StoreContent> {
     const { read, clock } = this.#parts;

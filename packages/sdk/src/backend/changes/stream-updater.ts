@@ -61,8 +61,8 @@ export class StreamUpdater implements CacheUpdater {
     }
   }
 
-  async replaced(_: readonly Entry[], written: Written | void): Promise<void> {
-    await this.#feed.waitFor(positionOf(written, "replaceAll").position);
+  async replaced(_: readonly Entry[], written: Written | void, writeMs: number): Promise<void> {
+    await this.#feed.waitForRestore(positionOf(written, "replaceAll").position, writeMs);
   }
 
   /** Nothing to do: if the restore happened, the stream will report it. */

@@ -153,7 +153,9 @@ export class Restorer {
     entries: readonly Entry[],
   ): Promise<void> {
     try {
-      await this.#updater.replaced(entries, await replaceAll(entries));
+      const began = this.#clock.now();
+      const written = await replaceAll(entries);
+      await this.#updater.replaced(entries, written, this.#clock.now() - began);
     } catch (error) {
       const mayHaveHappened = !BackendError.is(error) || error.outcome !== "none";
       if (mayHaveHappened && !(error instanceof StoreFailedError))
