@@ -20,6 +20,7 @@ import { type LongFault, sweep, sweepSideBySide } from "../../checks/sweep/sweep
 import type { Disturbance } from "../../checks/sweep/trial.ts";
 import { isQuick } from "../../stores/check-settings.ts";
 import { type Context, withOwnStores } from "../../stores/context.ts";
+import type { Arrival } from "../../stores/relay/fault.ts";
 import { allOf, type Condition } from "../applicability.ts";
 import { concurrencyMust, concurrencyShould, coreMust, externalMust } from "../chapters.ts";
 import { canDisconnect, declares, hasHook, outlivesHandle } from "../conditions.ts";
@@ -74,7 +75,7 @@ export const networkRequirements: readonly Requirement[] = [
     title:
       "A client that goes silent in the middle of a write does not block the other handles of a `shared` store for good.",
     why: "When a host dies, the server keeps its transaction and its locks until TCP gives up, which can take hours.",
-    fix: "Write in one round trip, or let the server end an idle transaction or lock within `--timeout`.",
+    fix: "Write in one round trip, or let the server end an idle transaction or lock within `--timeout`. That limit must also run while a request has arrived only in part. PostgreSQL's does not for a statement with parameters, so use `postgresDialect`, or send simple queries.",
     appliesTo: canFallBehind,
     handles: 16,
     runsAlone: true,
@@ -142,7 +143,17 @@ function lateMessages(context: Context): readonly LongFault[] {
   });
 }
 
-function silentWriters({ size }: Context): readonly LongFault[] {
+function silentWriters({ size, full }: Context): readonly LongFault[] {
   const most = isQuick(size) ? 2 : messagesOfTransaction;
-  return [{ ...lostRequest, ending: "hold", meanwhile: "other handle", call: replace, most }];
+  // A server's limit on idle transactions may stop once it has begun to read a request.
+  const arrivals: Arrival[] = ["nothing", "all but the end"];
+  if (full) arrivals.push("half");
+  return arrivals.map((arrives) => ({
+    ...lostRequest,
+    arrives,
+    ending: "hold",
+    meanwhile: "other handle",
+    call: replace,
+    most,
+  }));
 }
