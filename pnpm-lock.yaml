@@ -333,6 +333,9 @@ importers:
       '@types/pg':
         specifier: 'catalog:'
         version: 8.23.1
+      fast-check:
+        specifier: 'catalog:'
+        version: 4.10.2
       pg:
         specifier: 'catalog:'
         version: 8.23.1
@@ -610,6 +613,9 @@ importers:
         specifier: 'catalog:'
         version: 4.23.15
     devDependencies:
+      '@types/pg':
+        specifier: 'catalog:'
+        version: 8.23.1
       axe-core:
         specifier: 'catalog:'
         version: 4.14.1
@@ -625,6 +631,9 @@ importers:
       mysql2:
         specifier: 'catalog:'
         version: 3.27.0(@types/node@24.19.2)
+      pg:
+        specifier: 'catalog:'
+        version: 8.23.1
       playwright-core:
         specifier: 'catalog:'
         version: 1.65.1

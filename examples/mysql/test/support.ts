@@ -1,5 +1,10 @@
 /** The servers and plugins that these tests run on. */
 
+import { execFile } from "node:child_process";
+import { mkdtemp, readFile, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { promisify } from "node:util";
 import type { BackendPlugin, StoreBackend, StoreOpenOptions } from "@engenho/sdk";
 import type { SqlPlugin } from "@engenho/sdk/sql";
 import {
@@ -79,16 +84,44 @@ export const systems: readonly System[] = [
   onPostgres,
 ];
 
+/** For concurrent tests, which must close the store themselves. */
+export function openStore(
+  plugin: BackendPlugin,
+  address: string,
+  options: Partial<StoreOpenOptions> = {},
+): Promise<StoreBackend> {
+  const location = plugin.parse(address, { base: ".", environment: {} });
+  return location.open({ create: true, defaultNamespace: "default", ...options });
+}
+
 /** The store is closed when the test ends. */
 export async function open(
   plugin: BackendPlugin,
   address: string,
   options: Partial<StoreOpenOptions> = {},
 ): Promise<StoreBackend> {
-  const location = plugin.parse(address, { base: ".", environment: {} });
-  const store = await location.open({ create: true, defaultNamespace: "default", ...options });
+  const store = await openStore(plugin, address, options);
   onTestFinished(() => store.close());
   return store;
+}
+
+/** Runs the block of the manual that starts with this program. */
+export async function runRecipe(
+  program: string,
+  cwd: string,
+  env: NodeJS.ProcessEnv,
+): Promise<void> {
+  const page = await readFile(join(import.meta.dirname, "../../../docs/sql.md"), "utf8");
+  const blocks = [...page.matchAll(/^```sh no-run\n(.*?)^```$/gms)].map(([, code = ""]) => code);
+  const script = blocks.find((code) => code.startsWith(`${program} `)) ?? "false";
+  await promisify(execFile)("/bin/sh", ["-ec", script], { cwd, env });
+}
+
+/** It is removed when the test ends. */
+export async function temporaryDirectory(): Promise<string> {
+  const directory = await mkdtemp(join(tmpdir(), "mysql-example-"));
+  onTestFinished(() => rm(directory, { recursive: true }));
+  return directory;
 }
 
 export function manifest(name: string, value = ""): string {

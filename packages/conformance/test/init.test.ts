@@ -71,7 +71,7 @@ describe("conformance init", () => {
   test("without --from, lists the starts", async () => {
     const { stdout } = await runHere(["init", place, "--name", "new"]);
     const listed = [...stdout.matchAll(/^ +--from (\S+) +\w+/gm)].map(([, name]) => name);
-    expect(listed).toEqual(["sql", "object-store", "log", "map"]);
+    expect(listed).toEqual(["sql", "postgres", "object-store", "log", "map"]);
   });
 
   test("--from sql writes the MySQL example", async () => {
@@ -83,16 +83,28 @@ describe("conformance init", () => {
       }),
     );
     expect(written).toEqual(example);
-    expect(written?.source.trimEnd().split("\n").length).toBeLessThanOrEqual(50);
+    expect(written?.source.trimEnd().split("\n").length).toBeLessThanOrEqual(32);
     expect(filesIn(join(place, "src"))).toEqual(["index.ts", "plugin.ts"]);
   });
 
-  test.for(["map", "sql"])("the workflow of %s makes one default run", async (start) => {
-    await runHere(["init", place, "--name=new", "--from", start]);
-    const workflow = readFileSync(join(place, ".github/workflows/conformance.yml"), "utf8");
-    const runs = workflow.match(/npm (test|run conformance).*/g);
-    expect(runs).toEqual([expect.stringContaining(" --no-full ")]);
+  test("--from postgres writes the plugin that the example's tests run", async () => {
+    expect((await runHere(["init", place, "--name=pg", "--from=postgres"])).status).toBe(0);
+    const tested = join(import.meta.dirname, "../../../examples/mysql/test/postgres-plugin.ts");
+    expect(readFileSync(join(place, "src/plugin.ts"), "utf8")).toBe(readFileSync(tested, "utf8"));
+    expect(JSON.parse(readFileSync(join(place, "package.json"), "utf8"))).toMatchObject({
+      dependencies: { pg: expect.any(String) },
+    });
   });
+
+  test.for(["map", "sql", "postgres"])(
+    "the workflow of %s makes one default run",
+    async (start) => {
+      await runHere(["init", place, "--name=new", "--from", start]);
+      const workflow = readFileSync(join(place, ".github/workflows/conformance.yml"), "utf8");
+      const runs = workflow.match(/npm (test|run conformance).*/g);
+      expect(runs).toEqual([expect.stringContaining(" --no-full ")]);
+    },
+  );
 
   test("--name gives a package in a directory of another name a scope", async () => {
     const directory = join(place, "packages/anything");
@@ -126,7 +138,7 @@ describe("conformance init", () => {
 
   test.each([
     [["init"], "no directory given"],
-    [["init", "a", "--from", "mysql"], "--from must be sql, object-store, log or map"],
+    [["init", "a", "--from", "mysql"], "--from must be sql, postgres, object-store, log or map"],
     [["init", "a", "b"], "one directory at a time: what is b?"],
     [["init", "/dev/null/x"], "/dev/null/x cannot be used: "],
     [["init", "package.json", "--name", "x"], "package.json cannot be used: "],

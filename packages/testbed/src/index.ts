@@ -39,7 +39,7 @@ export { type Minio, startMinio } from "./minio/start-minio.ts";
 export { oldestPostgres, pgbouncer, postgres } from "./servers/postgres.ts";
 export { type PgBouncer, startPgBouncer } from "./postgres/start-pgbouncer.ts";
 export { type Postgres, type PostgresOptions, startPostgres } from "./postgres/start-postgres.ts";
-export { mariadb, mysql } from "./servers/mysql.ts";
+export { mariadb, mysql, mysqldump } from "./servers/mysql.ts";
 export { type Mysql, startMysql } from "./mysql/start-mysql.ts";
 export { valkey } from "./servers/valkey.ts";
 export { startValkey, type Valkey } from "./valkey/start-valkey.ts";

@@ -16,6 +16,8 @@ export interface Settings {
   readonly password: string;
   readonly database: string;
   readonly tls: TlsFiles | undefined;
+  /** The name in the server's certificate, if it is not the host. */
+  readonly tlsServerName: string | undefined;
   /** The author's own. */
   readonly parameters: object;
   readonly store: string;
@@ -36,13 +38,23 @@ const types = {
   poll: parameter.duration,
 };
 
+/** An author's parameter of the same name takes precedence, because it may be older. */
+const laterTypes = { tlsServerName: parameter.text };
+
 /** The names that an author's parameters cannot have. */
 export const builtInParameters: readonly string[] = Object.keys(types);
 
 /** @throws BackendError `invalid_reference`. */
 export function readAddress(system: SqlSystem, address: string, context: AddressContext): Settings {
-  const { target, parameters } = parseAddress(address, { ...types, ...system.parameters });
-  const { store = "default", socket, tls, ca, cert, key, timeout, poll, ...own } = parameters;
+  const { target, parameters } = parseAddress(address, {
+    ...types,
+    ...laterTypes,
+    ...system.parameters,
+  });
+  const { store = "default", socket, tls, ca, cert, key, timeout, poll, ...rest } = parameters;
+  const { tlsServerName: name, ...others } = rest;
+  const isAuthors = "tlsServerName" in (system.parameters ?? {});
+  const tlsServerName = isAuthors ? undefined : name;
   const url = URL.parse(`sql:${target}`);
   if (!url?.username || !/^\/[^/]+$/.test(url.pathname) || /[#\t\r\n]/.test(target))
     throw invalidAddress(`write the address as ${system.scheme}://user@host/database`);
@@ -50,8 +62,10 @@ export function readAddress(system: SqlSystem, address: string, context: Address
     throw invalidAddress("the address has several hosts: name one that leads to the primary");
   if (store.length > maxStoreLength || !store.isWellFormed())
     throw invalidAddress(`the store's name must be text of at most ${maxStoreLength} characters`);
-  if (tls !== true && (ca ?? cert ?? key) !== undefined)
-    throw invalidAddress("the parameters ca, cert and key are for TLS: add tls=true");
+  if (tls !== true && (ca ?? cert ?? key ?? tlsServerName) !== undefined)
+    throw invalidAddress(
+      "the parameters ca, cert, key and tlsServerName are for TLS: add tls=true",
+    );
   if ((cert === undefined) !== (key === undefined))
     throw invalidAddress("a client certificate needs two parameters: give both cert and key");
   if (tls === true && system.supportsTls !== true)
@@ -69,7 +83,8 @@ export function readAddress(system: SqlSystem, address: string, context: Address
     password: decode(url.password) || (context.environment[system.passwordVariable] ?? ""),
     database: decode(url.pathname.slice(1)),
     tls: tls === true ? files : undefined,
-    parameters: own,
+    tlsServerName,
+    parameters: isAuthors ? rest : others,
     store,
     timeoutMs: timeout ?? 8_000,
     pollMs: poll ?? 500,

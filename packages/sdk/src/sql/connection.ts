@@ -1,17 +1,15 @@
 /** A connection that opens on demand, serves one caller at a time, and is replaced if it fails. */
 
-import { pause } from "../backend/async/sleep.ts";
-import { systemClock } from "../backend/index.ts";
 import { BackendError } from "../contract/index.ts";
 import type { Settings } from "./address.ts";
 import { means, unavailable } from "./errors.ts";
+import { LoginPauses } from "./login-pauses.ts";
 import { Session } from "./session.ts";
 import type { SqlSystem } from "./sql-system.ts";
+import { readTlsOptions } from "./tls-options.ts";
 
 /** MySQL can end an idle transaction only by ending every idle session, so log out before that. */
 const idleMs = 7_000;
-const firstPauseMs = 25;
-const longestPauseMs = 1_000;
 
 /** Enough to lose the race for each table of a new database. */
 const maxAttempts = 8;
@@ -23,11 +21,10 @@ export class Connection {
   readonly #system: SqlSystem;
   readonly #settings: Settings;
   readonly #closing = new AbortController();
+  readonly #pauses = new LoginPauses();
   #session: Session | undefined;
   #last: Promise<unknown> = Promise.resolve();
   #idleTimer: NodeJS.Timeout | undefined;
-  #pauseMs = firstPauseMs;
-  #nextLoginAt = 0;
 
   constructor(system: SqlSystem, settings: Settings) {
     this.#system = system;
@@ -43,9 +40,10 @@ export class Connection {
   /** Only a failed `COMMIT` has the outcome `unknown`. It is never sent again. */
   transaction<Result>(work: Work<Result>): Promise<Result> {
     return this.run(async (session) => {
-      await session.execute("BEGIN");
+      await session.begin();
       const start = performance.now();
       const result = await work(session);
+      await session.flush();
       // A long transaction has much to flush.
       const extraMs = Math.floor(performance.now() - start);
       await session.execute("COMMIT", [], extraMs).catch((cause: BackendError) => {
@@ -93,20 +91,19 @@ export class Connection {
   }
 
   async #logIn(signal: AbortSignal | undefined): Promise<Session> {
-    const waitMs = this.#nextLoginAt - performance.now();
-    if (waitMs > 0) await pause(systemClock, waitMs, this.#closing.signal);
+    const tls = await readTlsOptions(this.#settings);
+    await this.#pauses.wait(tls, this.#closing.signal);
     this.#checkWanted(signal);
     const session = new Session(this.#system, this.#settings);
     this.#session = session;
     try {
-      await session.logIn();
+      await session.logIn(tls);
     } catch (error) {
       session.end();
-      this.#nextLoginAt = performance.now() + this.#pauseMs;
-      this.#pauseMs = Math.min(2 * this.#pauseMs, longestPauseMs);
+      this.#pauses.failed(error, tls);
       throw error;
     }
-    this.#pauseMs = firstPauseMs;
+    this.#pauses.succeeded();
     return session;
   }
 

@@ -25,12 +25,12 @@ export interface SqlPlugin extends BackendPlugin {
 /**
  * Returns a plugin for addresses such as `mysql://user@host/database?store=shop`. Its stores are
  * shared and linearizable, restore atomically, and notice a failover that has lost writes. Each
- * handle uses at most two connections. See docs/shared-stores.md.
+ * handle uses at most two connections. See docs/sql.md.
  *
  * @throws TypeError if a member of `system` is missing or invalid.
  *
  * @example
- * export const plugin = createSqlPlugin({ scheme: "mysql", port: 3306, connect, ...dialect });
+ * export const plugin = createSqlPlugin({ ...mysqlDialect, scheme: "mysql", connect });
  */
 export function createSqlPlugin<Parameters extends object = object>(
   system: SqlSystem<Parameters>,
@@ -47,11 +47,18 @@ export function createSqlPlugin<Parameters extends object = object>(
 }
 
 function locate(system: SqlSystem, settings: Settings): StoreLocation {
-  const { host, port, socketPath, database, store, tls, timeoutMs, pollMs } = settings;
+  const { host, port, socketPath, database, store, tls, tlsServerName, timeoutMs, pollMs } =
+    settings;
   const server = socketPath === undefined ? `${escapeText(host)}:${port}` : escapeText(socketPath);
   return {
     key: `${system.scheme}://${server}/${escapeText(database)}?store=${escapeText(store)}`,
-    settings: { ...settings.parameters, tls: tls ?? false, timeout: timeoutMs, poll: pollMs },
+    settings: {
+      ...settings.parameters,
+      tls: tls ?? false,
+      ...(tlsServerName !== undefined && { tlsServerName }),
+      timeout: timeoutMs,
+      poll: pollMs,
+    },
     endpoint: socketPath === undefined && tls === undefined ? { host, port } : undefined,
     open({ create, readOnly, defaultNamespace, endpoint = settings }) {
       const relayed = { ...settings, host: endpoint.host, port: endpoint.port };

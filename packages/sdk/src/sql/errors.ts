@@ -1,10 +1,11 @@
 /** Translates the errors of the author's client. */
 
 import { BackendError, type ErrorCode } from "../contract/index.ts";
+import { rulesOf } from "./dialect.ts";
 import type { SqlSystem } from "./sql-system.ts";
 
 /** `other` is any error of the client that the author has not listed, such as a lost connection. */
-type Meaning = keyof SqlSystem["errors"] | "other";
+type Meaning = keyof SqlSystem["errors"] | "locked" | "other";
 
 /** None is `conflict` or `not_found`, which callers would take for facts about their resource. */
 const translations: Record<Meaning, readonly [code: ErrorCode, advice: string]> = {
@@ -12,18 +13,28 @@ const translations: Record<Meaning, readonly [code: ErrorCode, advice: string]> 
   conflict: ["unavailable", "another session was in the way; try again"],
   denied: ["permission_denied", "check the user, the password and the user's rights"],
   full: ["no_space", "free space on the database server"],
+  locked: [
+    "unavailable",
+    "another writer has the store, or its tables are locked; try again, or raise the address's timeout",
+  ],
   other: ["unavailable", "check the server and the address"],
 };
+
+/** Node attaches the certificate to this error only. Some clients replace its code. */
+const wrongNameAdvice = "check the host, or give the certificate's name as tlsServerName";
 
 /** A failed login or statement. Only a commit changes a store, so its outcome is `none`. */
 export class SqlError extends BackendError {
   readonly meaning: Meaning;
   /** The client's message. */
   readonly problem: string;
+  /** Whether the server counts this failure against the client's host. */
+  readonly isPenalized: boolean;
 
   constructor(system: SqlSystem, error: unknown) {
     const { message, code, errno, stack } = Object(error) as NodeJS.ErrnoException;
-    const listed = Object.entries(system.errors).find(([, values]) =>
+    const { lockTimeouts, messages, penalizedLogins } = rulesOf(system);
+    const listed = Object.entries({ ...system.errors, locked: lockTimeouts }).find(([, values]) =>
       values.some((value) => value === code || value === errno),
     );
     const meaning = (listed?.[0] ?? "other") as Meaning;
@@ -36,15 +47,19 @@ export class SqlError extends BackendError {
       stack: withoutBytes(stack ?? problem),
     });
     const [errorCode, advice] = translations[meaning];
-    super(errorCode, `${problem}: ${advice}`, { cause, outcome: "none" });
+    const reason = `${problem}: ${"cert" in Object(error) ? wrongNameAdvice : advice}`;
+    super(errorCode, messages?.[String(code)] ?? reason, { cause, outcome: "none" });
     this.meaning = meaning;
     this.problem = problem;
+    this.isPenalized = penalizedLogins?.test(String(code)) === true;
   }
 }
 
-/** Some clients quote a statement's values in their messages, with bytes in hexadecimal. */
+/** Some clients quote a statement's values in messages, with bytes in hexadecimal or base64. */
 function withoutBytes(text: string): string {
-  return text.replaceAll(/[\da-f]+/gi, (digits) => (digits.length < 32 ? digits : "***"));
+  return text
+    .replaceAll(/decode\('[^']*/g, "decode('***")
+    .replaceAll(/[\da-f]+/gi, (digits) => (digits.length < 32 ? digits : "***"));
 }
 
 export function means(error: unknown, meaning: Meaning): error is SqlError {

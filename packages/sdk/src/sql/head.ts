@@ -27,7 +27,7 @@ export interface Head extends LogHead {
   readonly trimmedMs: bigint;
 }
 
-/** With the default timeout, this outlasts the 10 seconds for which a vanished client can lock. */
+/** A second more than a dialect's limit, so that the server's error comes first. */
 const lockWaitMs = 4_000;
 
 /** Positions are clients' resource versions, so a promoted replica must not reuse the lost ones. */
@@ -44,8 +44,18 @@ export async function lockHead(session: Session, store: Store): Promise<Head> {
   return headOf(await session.select(`${selectHead(store)} FOR UPDATE`, [store.id], lockWaitMs));
 }
 
+/** Returns the head once no transaction has its lock. Call it outside a transaction. */
+export async function awaitHead(session: Session, store: Store): Promise<Head> {
+  if (!session.canQueue) return await lockHead(session, store);
+  // The limit on the wait needs a transaction. In one request, a vanished client keeps no lock.
+  await session.begin();
+  await session.queue(`${selectHead(store)} FOR UPDATE`, [store.id], lockWaitMs);
+  await session.queue("ROLLBACK");
+  return await readHead(session, store);
+}
+
 export async function updateHead(session: Session, store: Store, head: Head): Promise<void> {
-  await session.execute(
+  await session.queue(
     `UPDATE engenho_sql_stores SET pos = ?, commit_id = ?, logged_bytes = ?, trimmed_ms = ?
      WHERE store_id = ?`,
     [head.position, head.commitId, head.loggedBytes, head.trimmedMs, store.id],

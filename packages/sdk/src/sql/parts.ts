@@ -4,10 +4,16 @@ import type { SqlSystem } from "./sql-system.ts";
 
 export const partRows = 256;
 
-/** The most envelope bytes in a statement. A larger envelope travels alone. */
+/** The most envelope bytes in a batch or a reply. A larger envelope travels alone. */
 export function partBytes({ maxEnvelopeBytes = Infinity }: SqlSystem): number {
   return Math.min(2 * 1024 * 1024, maxEnvelopeBytes);
 }
+
+/**
+ * The most envelope bytes in an INSERT. In hexadecimal, they fit a `max_allowed_packet` of 1 MiB.
+ * On a slow link, they arrive before PostgreSQL takes the transaction for idle.
+ */
+export const requestBytes: number = 256 * 1024;
 
 interface Part<Item> {
   readonly items: Item[];
@@ -16,13 +22,13 @@ interface Part<Item> {
 
 /** Splits items in order. No part is empty. */
 export function* partsOf<Item>(
-  system: SqlSystem,
+  maxBytes: number,
   items: readonly Item[],
   sizeOf: (item: Item) => number,
 ): Generator<Part<Item>> {
   let part: Part<Item> = { items: [], bytes: 0 };
   for (const item of items) {
-    const isFull = part.items.length === partRows || part.bytes + sizeOf(item) > partBytes(system);
+    const isFull = part.items.length === partRows || part.bytes + sizeOf(item) > maxBytes;
     if (isFull && part.items.length > 0) {
       yield part;
       part = { items: [], bytes: 0 };

@@ -33,7 +33,7 @@ export async function prepareStore(
     if (!hasTables) await createTables(session, system);
     await insertHead(session, store, {
       position: positionAfter(0n),
-      commitId: newCommitId(),
+      commitId: newCommitId(0),
       loggedBytes: 0n,
       trimmedMs: BigInt(Date.now()),
     });

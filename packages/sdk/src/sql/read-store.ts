@@ -15,12 +15,17 @@ import {
   textOf,
 } from "./rows.ts";
 import { type Session, transferMs } from "./session.ts";
+import type { WholeStore } from "./whole-store.ts";
 
 /** How many entries' sizes one statement returns. */
 const listedRows = 8 * partRows;
 
 /** Needs no snapshot: the head is read first, so the log has whatever changes during the load. */
-export async function loadStore(session: Session, store: Store): Promise<LoadedStore> {
+export async function loadStore(
+  session: Session,
+  store: Store,
+  whole: WholeStore,
+): Promise<LoadedStore> {
   const { position, commitId } = await readHead(session, store);
   const entries: StoredEntry[] = [];
   let after = "";
@@ -31,7 +36,9 @@ export async function loadStore(session: Session, store: Store): Promise<LoadedS
        ORDER BY id LIMIT ${listedRows}`,
       [store.id, after],
     );
-    const parts = partsOf(store.system, listed, (row) => Number(integerOf(row, "envelope_bytes")));
+    const parts = partsOf(partBytes(store.system), listed, (row) =>
+      Number(integerOf(row, "envelope_bytes")),
+    );
     for (const { items, bytes } of parts) {
       const last = textOf(items.at(-1) ?? {}, "id");
       const rows = await session.select(
@@ -44,6 +51,7 @@ export async function loadStore(session: Session, store: Store): Promise<LoadedS
       after = last;
     }
   } while (listed.length === listedRows);
+  await whole.checkLoad(session, { position, commitId }, entries);
   return { position, commitId, entries };
 }
 

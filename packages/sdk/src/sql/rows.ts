@@ -36,8 +36,22 @@ export function referenceOf(row: Row): ResourceRef {
   throw new BackendError("corrupt", reason);
 }
 
-export function newCommitId(): string {
-  return randomBytes(12).toString("hex");
+const randomDigits = 24;
+const countDigits = 8;
+
+/**
+ * Ends in the number of entries after the commit, if that is known. An earlier release would leave
+ * a column with that number out of date, but it replaces the whole id.
+ */
+export function newCommitId(entries: number | undefined): string {
+  const random = randomBytes(randomDigits / 2).toString("hex");
+  if (entries === undefined || entries < 0) return random;
+  return random + entries.toString(16).padStart(countDigits, "0");
+}
+
+export function entryCountOf(commitId: string | undefined): number | undefined {
+  if (commitId?.length !== randomDigits + countDigits) return undefined;
+  return Number.parseInt(commitId.slice(randomDigits), 16);
 }
 
 /** The commit id keeps a revision unique even if its position is used again after a failover. */

@@ -1,18 +1,15 @@
 /** One connection through the author's client, from its login to its first failure. */
 
-import { readFile } from "node:fs/promises";
 import { connect, type Socket } from "node:net";
 import { clearImmediate, setImmediate } from "node:timers";
 import { orReason } from "../backend/async/unless-aborted.ts";
 import { BackendError } from "../contract/index.ts";
-import { invalidAddress } from "../plugin/index.ts";
 import type { Settings } from "./address.ts";
+import { type DialectRules, longestMs, rulesOf } from "./dialect.ts";
 import { pluginBug, SqlError, unavailable } from "./errors.ts";
+import { requestBytes } from "./parts.ts";
 import { checkPrimary, primaryColumn, type Row } from "./rows.ts";
 import type { SqlConnection, SqlLogin, SqlSystem, SqlValue } from "./sql-system.ts";
-
-/** Timers fire at once when their delay is larger than this. */
-const maxTimerMs = 2 ** 31 - 1;
 
 /** The extra time for a statement that moves this many bytes: a second for each megabyte. */
 export function transferMs(bytes: number | bigint): number {
@@ -23,13 +20,17 @@ export class Session {
   /** How many calls have succeeded. */
   replies = 0;
   readonly #system: SqlSystem;
+  readonly #rules: DialectRules;
   readonly #settings: Settings;
   readonly #ending = new AbortController();
   #client: SqlConnection | undefined;
   #socket: Socket | undefined;
+  /** Statements that will share the next request. */
+  #queued = { text: "", extraMs: 0 };
 
   constructor(system: SqlSystem, settings: Settings) {
     this.#system = system;
+    this.#rules = rulesOf(system);
     this.#settings = settings;
   }
 
@@ -37,12 +38,11 @@ export class Session {
     return this.#ending.signal.aborted;
   }
 
-  async logIn(): Promise<void> {
+  async logIn(tls: SqlLogin["tls"]): Promise<void> {
     const { host, port, socketPath, user, password, database, parameters } = this.#settings;
-    const tls = await readTlsOptions(this.#settings);
     await this.#call(async () => {
       this.#client = await this.#system.connect({
-        openSocket: () => this.#openSocket(),
+        openSocket: () => this.#openSocket(tls?.host ?? host),
         host,
         port,
         socketPath,
@@ -58,15 +58,45 @@ export class Session {
     if (typeof this.#client?.query !== "function" || typeof this.#client.close !== "function")
       throw pluginBug("connect must return an object with the functions query and close");
     if (tls !== undefined) this.#forbidPlainText();
+    await this.#rules.setUp(this, this.#settings, this.#system);
     for (const statement of this.#system.session) await this.execute(statement);
     // A privileged user could create tables even on a replica.
     const [row] = await this.select(`SELECT ${primaryColumn(this.#system)}`);
     checkPrimary(row);
   }
 
+  /** Whether statements can share a request. */
+  get canQueue(): boolean {
+    return this.#rules.literal !== undefined;
+  }
+
+  async begin(): Promise<void> {
+    await this.queue(this.#rules.begin(this.#settings));
+  }
+
   /** @param extraMs How much longer than the address's timeout the statement may take. */
-  execute(sql: string, values: SqlValue[] = [], extraMs = 0): Promise<unknown> {
-    return this.#call(async () => await this.#client?.query(sql, values), extraMs);
+  async execute(sql: string, values: SqlValue[] = [], extraMs = 0): Promise<unknown> {
+    await this.flush();
+    return this.canQueue
+      ? await this.#send(this.#withLiterals(sql, values), [], extraMs)
+      : await this.#send(sql, values, extraMs);
+  }
+
+  /** Like `execute`, but the statement may wait for the next call, which then reports its error. */
+  async queue(sql: string, values: SqlValue[] = [], extraMs = 0): Promise<void> {
+    if (!this.canQueue) return void (await this.#send(sql, values, extraMs));
+    const statement = this.#withLiterals(sql, values);
+    if (this.#queued.text.length + statement.length > requestBytes) await this.flush();
+    this.#queued.text += `${statement};\n`;
+    this.#queued.extraMs += extraMs;
+  }
+
+  /** Runs the queued statements. */
+  async flush(): Promise<void> {
+    const { text, extraMs } = this.#queued;
+    if (text === "") return;
+    this.#queued = { text: "", extraMs: 0 };
+    await this.#send(text, [], extraMs);
   }
 
   async select(sql: string, values: SqlValue[] = [], extraMs = 0): Promise<readonly Row[]> {
@@ -84,9 +114,20 @@ export class Session {
     setImmediate(() => this.#socket?.destroy());
   }
 
+  #withLiterals(sql: string, values: readonly SqlValue[]): string {
+    const { literal } = this.#rules;
+    if (literal === undefined || values.length === 0) return sql;
+    let index = 0;
+    return sql.replaceAll("?", () => literal(values[index++] ?? null));
+  }
+
+  #send(sql: string, values: SqlValue[], extraMs: number): Promise<unknown> {
+    return this.#call(async () => await this.#client?.query(sql, values), extraMs);
+  }
+
   async #call<Result>(send: () => Promise<Result>, extraMs = 0): Promise<Result> {
     const { signal } = this.#ending;
-    const limitMs = Math.min(this.#settings.timeoutMs + extraMs, maxTimerMs);
+    const limitMs = Math.min(this.#settings.timeoutMs + extraMs, longestMs);
     let lastChance: NodeJS.Immediate | undefined;
     const timer = setTimeout(() => {
       const reason = `the server did not answer within ${limitMs} ms: check it, or raise the address's timeout`;
@@ -106,7 +147,7 @@ export class Session {
     }
   }
 
-  #openSocket(): Socket {
+  #openSocket(certificateName: string): Socket {
     this.#ending.signal.throwIfAborted();
     // On a second connection, the rest of a transaction would commit statement by statement.
     if (this.#socket !== undefined) throw unavailable("the client has tried to reconnect");
@@ -114,7 +155,7 @@ export class Session {
     const socket = connect(path === undefined ? { host, port, noDelay: true } : { path });
     // Node sets this only for a name. If a client starts TLS without passing the host, as mysql2
     // does for an IP address, Node would otherwise verify the certificate for "localhost".
-    Object.assign(socket, { _host: host });
+    Object.assign(socket, { _host: certificateName });
     let reason = new Error("the server has closed the connection");
     socket.on("error", (error) => (reason = error));
     // The client gets a turn to report the server's last message, which says more.
@@ -140,20 +181,4 @@ export class Session {
       // The connection is already broken.
     }
   }
-}
-
-/** Reads the files for each login, so that renewed certificates need no restart. */
-async function readTlsOptions({ host, tls }: Settings): Promise<SqlLogin["tls"]> {
-  if (tls === undefined) return undefined;
-  const contents: Record<string, string> = {};
-  for (const [name, path] of Object.entries(tls)) {
-    const text = await readFile(path, "utf8").catch(({ code }: NodeJS.ErrnoException) => {
-      throw invalidAddress(`the ${name} file cannot be read (${code}): check its path`);
-    });
-    // With an empty `ca`, Node would trust the public authorities instead.
-    if (!text.includes("-----BEGIN "))
-      throw invalidAddress(`the ${name} file is not in PEM format: check its path`);
-    contents[name] = text;
-  }
-  return { ...contents, host, rejectUnauthorized: true };
 }

@@ -4,7 +4,7 @@ import { batchWrites, type Driver, type LogHead, withPolling } from "../backend/
 import { BackendError } from "../contract/index.ts";
 import type { Settings } from "./address.ts";
 import { Connection } from "./connection.ts";
-import { lockHead, readHead, type Store } from "./head.ts";
+import { awaitHead, readHead, type Store } from "./head.ts";
 import { partBytes, partRows } from "./parts.ts";
 import { prepareStore } from "./prepare-store.ts";
 import { loadStore, readLog } from "./read-store.ts";
@@ -12,10 +12,12 @@ import { idOf } from "./rows.ts";
 import type { Session } from "./session.ts";
 import type { SqlSystem } from "./sql-system.ts";
 import { trimEveryMs } from "./trim-log.ts";
+import { WholeStore } from "./whole-store.ts";
 import { replaceStore, writeBatch } from "./write-store.ts";
 
 export function createSqlDriver(system: SqlSystem, settings: Settings, create: boolean): Driver {
   const store: Store = { system, id: idOf(settings.store) };
+  const whole = new WholeStore(store);
   // Two connections, so that a read never waits for a commit.
   const forReads = new Connection(system, settings);
   const forWrites = new Connection(system, settings);
@@ -38,7 +40,7 @@ export function createSqlDriver(system: SqlSystem, settings: Settings, create: b
   /** Every batch trims too, and reports a failure to its callers. */
   function trimQuietStore(): void {
     if (!hasWritten) return;
-    forWrites.transaction((session) => writeBatch(session, store, [])).catch(() => {});
+    forWrites.transaction((session) => writeBatch(session, store, whole, [])).catch(() => {});
   }
 
   /**
@@ -46,9 +48,10 @@ export function createSqlDriver(system: SqlSystem, settings: Settings, create: b
    * transaction has the head's lock until it is.
    */
   async function latest(session: Session): Promise<LogHead> {
+    await whole.checkAgain(session);
     const awaited = lostCommit;
     if (awaited === undefined) return await readHead(session, store);
-    const head = await lockHead(session, store);
+    const head = await awaitHead(session, store);
     if (lostCommit === awaited) lostCommit = undefined;
     return head;
   }
@@ -58,9 +61,9 @@ export function createSqlDriver(system: SqlSystem, settings: Settings, create: b
       async load(signal) {
         if (!isPrepared) await prepareStore(forReads, system, settings, create);
         isPrepared = true;
-        return await forReads.run((session) => loadStore(session, store), signal);
+        return await forReads.run((session) => loadStore(session, store, whole), signal);
       },
-      ...batchWrites((batch) => write((session) => writeBatch(session, store, batch)), {
+      ...batchWrites((batch) => write((session) => writeBatch(session, store, whole, batch)), {
         maxWrites: partRows,
         maxBytes: partBytes(system),
       }),

@@ -4,7 +4,10 @@ import type { Buffer } from "node:buffer";
 import type { Socket } from "node:net";
 import type { ParameterType } from "../plugin/index.ts";
 
-/** Describes a SQL server and its client library. See docs/shared-stores.md. */
+/**
+ * Describes a SQL server and its client library. `mysqlDialect` and `postgresDialect` supply the
+ * members that describe the server. See docs/sql.md.
+ */
 export interface SqlSystem<Parameters extends object = object> {
   /** The scheme of its addresses, without the colon. It is also the backend's name. */
   readonly scheme: string;
@@ -24,6 +27,7 @@ export interface SqlSystem<Parameters extends object = object> {
   /**
    * Statements for each new connection. They select read committed, and make the server end a
    * transaction that has been idle for 10 seconds, which frees the lock of a vanished client.
+   * A dialect does that by itself, before these statements.
    */
   readonly session: readonly string[];
   /** An SQL expression that is true only on a server that accepts writes. */
@@ -70,7 +74,7 @@ export interface SqlLogin<Parameters extends object = object> {
    */
   readonly tls:
     | {
-        /** The name or address that the certificate must have. */
+        /** The name or address that the certificate must have. It can differ from the host. */
         readonly host: string;
         /** Always true, whatever the environment says. */
         readonly rejectUnauthorized: true;
@@ -95,7 +99,8 @@ export type SqlValue = string | bigint | Buffer | null;
 export interface SqlConnection {
   /**
    * Runs a statement, which has a `?` for each value. For a `SELECT`, returns an array with an
-   * object for each row, keyed by column name. Other results are ignored.
+   * object for each row, keyed by column name. Other results are ignored. With `mysqlDialect`,
+   * `SHOW` returns rows too. With `postgresDialect`, the values are already in the text.
    */
   query(sql: string, values: SqlValue[]): Promise<unknown>;
   /** Logs out. It may be called during a statement. The SDK neither waits nor reports a failure. */

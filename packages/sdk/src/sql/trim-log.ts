@@ -21,7 +21,7 @@ export async function trimLog(
   const now = BigInt(Date.now());
   const hasGrown = head.loggedBytes / trimEveryBytes > before.loggedBytes / trimEveryBytes;
   if (!hasGrown && Math.abs(Number(now - head.trimmedMs)) < trimEveryMs) return head;
-  await session.execute(
+  await session.queue(
     `DELETE FROM engenho_sql_log
      WHERE store_id = ? AND (start_byte < ? OR written_ms NOT BETWEEN ? AND ?)`,
     [store.id, head.loggedBytes - keptBytes, now - keptMs, now + keptMs],

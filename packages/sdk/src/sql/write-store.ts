@@ -3,20 +3,22 @@
 import type { BatchedWrite, StoredEntry, Written } from "../backend/index.ts";
 import type { Revision } from "../contract/index.ts";
 import { lockHead, positionAfter, type Store, updateHead } from "./head.ts";
-import { partsOf } from "./parts.ts";
+import { partBytes, partsOf, requestBytes } from "./parts.ts";
 import { bufferOf, idOf, integerOf, keyOf, newCommitId, revisionOf, textOf } from "./rows.ts";
 import { columns } from "./schema.ts";
 import { type Session, transferMs } from "./session.ts";
 import type { SqlValue } from "./sql-system.ts";
 import { trimLog, wholeLogMs } from "./trim-log.ts";
+import type { WholeStore } from "./whole-store.ts";
 
 /** About what a row takes besides its reference and envelope. */
 const rowBytes = 200;
 
-/** Takes at most seven statements, for any number of writes. An empty batch only trims. */
+/** More bytes take more statements, but more writes do not. An empty batch only trims. */
 export async function writeBatch(
   session: Session,
   store: Store,
+  whole: WholeStore,
   batch: readonly BatchedWrite[],
 ): Promise<readonly (Written | "conflict")[]> {
   const writes = batch.map((write) => ({ ...write, ...namesOf(write) }));
@@ -27,7 +29,17 @@ export async function writeBatch(
     writes.map(({ id }) => id),
   );
 
-  const commitId = newCommitId();
+  const accepted = new Set(
+    writes.filter(
+      ({ id, expected }) =>
+        expected === undefined || expected === (stored.get(id)?.revision ?? "absent"),
+    ),
+  );
+  let entries = accepted.size > 0 ? await whole.entriesAt(session, before) : undefined;
+  for (const { id, entry } of accepted)
+    if (entries !== undefined) entries += Number(entry !== undefined) - Number(stored.has(id));
+
+  const commitId = newCommitId(entries);
   const now = BigInt(Date.now());
   const results: (Written | "conflict")[] = [];
   const replacedIds: string[] = [];
@@ -35,9 +47,11 @@ export async function writeBatch(
   const logRows: SqlValue[][] = [];
   let replacedBytes = 0n;
   let head = before;
-  for (const { id, key, entry, expected } of writes) {
+  for (const write of writes) {
+    const { id, key, entry } = write;
     const found = stored.get(id);
-    if (expected !== undefined && expected !== (found?.revision ?? "absent")) {
+    if (!accepted.has(write)) {
+      if (found !== undefined) whole.conflicted(found.revision);
       results.push("conflict");
       continue;
     }
@@ -57,7 +71,7 @@ export async function writeBatch(
 
   // Every dialect has another upsert, so a replaced entry is deleted and inserted.
   if (replacedIds.length > 0) {
-    await session.execute(
+    await session.queue(
       `DELETE FROM engenho_sql_entries WHERE store_id = ? AND id IN ${placeholders(replacedIds.length)}`,
       [store.id, ...replacedIds],
       transferMs(replacedBytes),
@@ -77,7 +91,7 @@ export async function replaceStore(
   entries: readonly StoredEntry[],
 ): Promise<Written> {
   const head = await lockHead(session, store);
-  const written = { position: positionAfter(head.position), commitId: newCommitId() };
+  const written = { position: positionAfter(head.position), commitId: newCommitId(entries.length) };
   const revision = revisionOf(written.position, written.commitId);
   const [size] = await session.select(
     `SELECT COALESCE(SUM(envelope_bytes + ${rowBytes}), 0) AS total_bytes
@@ -87,8 +101,9 @@ export async function replaceStore(
   );
   const extraMs = transferMs(integerOf(size, "total_bytes")) + wholeLogMs(head);
   for (const table of Object.keys(columns))
-    await session.execute(`DELETE FROM ${table} WHERE store_id = ?`, [store.id], extraMs);
-  for (const { items } of partsOf(store.system, entries, ({ envelope }) => envelope.length)) {
+    await session.queue(`DELETE FROM ${table} WHERE store_id = ?`, [store.id], extraMs);
+  // In parts, so that hashing the names of a large store does not keep the transaction idle.
+  for (const { items } of partsOf(requestBytes, entries, ({ envelope }) => envelope.length)) {
     const rows = items.map((entry) => entryRow(namesOf(entry), revision, entry));
     await insert(session, store, "engenho_sql_entries", rows);
   }
@@ -136,15 +151,19 @@ async function insert(
   table: keyof typeof columns,
   rows: readonly SqlValue[][],
 ): Promise<void> {
-  if (rows.length === 0) return;
-  const tuples = rows.map((row) => placeholders(1 + row.length)).join(", ");
-  const values = rows.flatMap((row) => [store.id, ...row]);
-  const envelopes = values.filter((value) => value instanceof Uint8Array);
-  await session.execute(
-    `INSERT INTO ${table} (store_id, ${columns[table]}) VALUES ${tuples}`,
-    values,
-    transferMs(envelopes.reduce((bytes, { length }) => bytes + length, 0)),
-  );
+  const maxBytes = Math.min(requestBytes, partBytes(store.system));
+  for (const { items, bytes } of partsOf(maxBytes, rows, envelopeBytes)) {
+    const tuples = items.map((row) => placeholders(1 + row.length)).join(", ");
+    await session.queue(
+      `INSERT INTO ${table} (store_id, ${columns[table]}) VALUES ${tuples}`,
+      items.flatMap((row) => [store.id, ...row]),
+      transferMs(bytes),
+    );
+  }
+}
+
+function envelopeBytes(row: readonly SqlValue[]): number {
+  return row.find((value) => value instanceof Uint8Array)?.length ?? 0;
 }
 
 function placeholders(count: number): string {

@@ -43,6 +43,16 @@ test("the login is decoded, and has only the author's parameters", async () => {
   );
 });
 
+test("a plugin keeps its own parameter tlsServerName", async () => {
+  const connect = vi.fn<SqlSystem["connect"]>().mockRejectedValue(new Error("refused"));
+  const parameters = { tlsServerName: parameter.text };
+  const location = parse("db://a@host/d?tls&tlsServerName=mine", { connect, parameters });
+  await expect(location.open(options)).rejects.toMatchObject({ code: "unavailable" });
+  expect(connect.mock.lastCall).toMatchObject([
+    { tls: { host: "host" }, parameters: { tlsServerName: "mine" } },
+  ]);
+});
+
 test("all addresses of a store have one key, without secrets", () => {
   expect(parse("db://a:secret@HOST:7/d?store=default&tls").key).toBe(parse("db://b@host/d").key);
   expect(parse("db://a@host/d?store=Default").key).not.toBe(parse("db://a@host/d").key);
@@ -58,6 +68,7 @@ test.for([
   "db://a:secret@one,two/d",
   "db://a:secret@host/d?sslmode=require",
   "db://a:secret@host/d?ca=ca.pem",
+  "db://a:secret@host/d?tlsServerName=db",
   "db://a:secret@host/d?tls&cert=me.pem",
   `db://a:secret@host/d?store=${"x".repeat(254)}`,
 ])("%s is refused", (address) => {

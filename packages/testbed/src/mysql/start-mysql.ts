@@ -25,6 +25,8 @@ export interface Mysql extends AsyncDisposable {
   kill(): Promise<void>;
   /** Kills it if it is running, and starts it again with the same data and port. */
   restart(): Promise<void>;
+  /** Shuts it down cleanly, and starts it with more settings, which last until the next start. */
+  restartWith(settings: readonly string[]): Promise<void>;
   /**
    * Starts an asynchronous, read-only replica, which must be closed separately. `STOP REPLICA`
    * makes it lag. Only for MySQL, because MariaDB has no binary log by default.
@@ -90,7 +92,18 @@ async function startWith(
 
   async function restart(): Promise<void> {
     await kill();
-    const started = await workspace.start(server.name, server.path, [...flags, ...settings]);
+    await start([]);
+  }
+
+  async function restartWith(more: readonly string[]): Promise<void> {
+    child?.signal("SIGTERM");
+    await child?.ended;
+    await start(more);
+  }
+
+  async function start(more: readonly string[]): Promise<void> {
+    const args = [...flags, ...settings, ...more];
+    const started = await workspace.start(server.name, server.path, args);
     child = started;
     const poll = async (): Promise<unknown> => {
       if (!started.running)
@@ -130,6 +143,7 @@ async function startWith(
     sql,
     kill,
     restart,
+    restartWith,
     startReplica,
     promote,
     close,

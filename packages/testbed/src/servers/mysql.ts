@@ -12,6 +12,16 @@ export const mysql: ServerKind = {
   conda: { package: "mysql-server", version: "9.6.0", program: "mysqld", keepsAllFiles: true },
 };
 
+/** MySQL's client programs. `mysql` must be in the same directory. */
+export const mysqldump: ServerKind = {
+  name: "mysqldump",
+  variable: "ENGENHO_MYSQLDUMP",
+  minimumVersion: "8.4.0",
+  versionArguments: ["--version"],
+  versionPattern: /Ver ([\d.]+)/,
+  conda: { package: "mysql-client", version: "9.6.0", program: "mysqldump", keepsAllFiles: true },
+};
+
 /** Debian's build needs the packages `libaio1`, `libnuma1` and `liburing2`. */
 export const mariadb: ServerKind = {
   name: "mariadbd",

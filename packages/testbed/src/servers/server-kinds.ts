@@ -3,7 +3,7 @@
 import { etcd, etcdctl, newestEtcd, oldestEtcd, oldestEtcd36 } from "./etcd.ts";
 import { helm, kubeadm, kubeApiserver, kubeControllerManager, kubectl } from "./kubernetes.ts";
 import { minio } from "./minio.ts";
-import { mysql } from "./mysql.ts";
+import { mysql, mysqldump } from "./mysql.ts";
 import { nomad } from "./nomad.ts";
 import { oldestPostgres, pgbouncer, postgres } from "./postgres.ts";
 import type { ServerKind } from "./server-kind.ts";
@@ -33,5 +33,6 @@ export const serverKinds: readonly ServerKind[] =
         oldestPostgres,
         pgbouncer,
         mysql,
+        mysqldump,
       ]
     : [etcd, nomad, valkey, minio, postgres];

@@ -53,7 +53,8 @@ export const init: Subcommand = {
       return 0;
     }
     const start = starts.find((one) => one.name === (values.from ?? "map"));
-    if (start === undefined) throw new UsageError("--from must be sql, object-store, log or map");
+    if (start === undefined)
+      throw new UsageError("--from must be sql, postgres, object-store, log or map");
     const given = checkPackageName(values.name ?? basename(directory));
     const scheme = schemeFor(given);
     const name = checkPackageName(values.name ?? pluginPrefix + scheme);

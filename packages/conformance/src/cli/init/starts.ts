@@ -21,9 +21,16 @@ const driverSources = {
 export const starts: readonly Start[] = [
   {
     name: "sql",
-    purpose: "a SQL server, such as MySQL, MariaDB or PostgreSQL",
-    sources: { "src/plugin.ts": "the login and the dialect, for MySQL and MariaDB: start here" },
+    purpose: "MySQL or MariaDB",
+    sources: { "src/plugin.ts": "the login: start here" },
     dependencies: { mysql2: "^3.27.0" },
+    server: "//user@127.0.0.1/database",
+  },
+  {
+    name: "postgres",
+    purpose: "PostgreSQL, with a client library or login of your own",
+    sources: { "src/plugin.ts": "the login: start here" },
+    dependencies: { "@types/pg": "^8.23.1", pg: "^8.23.1" },
     server: "//user@127.0.0.1/database",
   },
   {

@@ -30,7 +30,7 @@ export class History {
     if (this.highest === undefined || position > this.highest) this.highest = position;
     if (commitId === undefined) return;
     const known = this.#ids.get(position) ?? this.#olderIds.get(position) ?? commitId;
-    if (known !== commitId) this.#lose(rewrittenAt(position));
+    if (known !== commitId) this.lose(rewrittenAt(position));
     if (this.#ids.size >= keptIds) {
       this.#olderIds = this.#ids;
       this.#ids = new Map();
@@ -53,7 +53,7 @@ export class History {
     for (const position of this.#ahead) {
       if (position > last) continue;
       this.#ahead.delete(position);
-      if (position > after && !positions.includes(position)) this.#lose(rewrittenAt(position));
+      if (position > after && !positions.includes(position)) this.lose(rewrittenAt(position));
     }
   }
 
@@ -64,10 +64,11 @@ export class History {
    */
   endedAt(end: Position, floor: Position | undefined): void {
     if (floor !== undefined && end < floor)
-      this.#lose(`the log was rolled back from position ${floor} to ${end}`);
+      this.lose(`the log was rolled back from position ${floor} to ${end}`);
   }
 
-  #lose(reason: string): void {
+  /** The system has shown in some other way that this history is over. */
+  lose(reason: string): void {
     if (this.rollback !== undefined) return;
     this.rollback = reason;
     this.#onRollback();

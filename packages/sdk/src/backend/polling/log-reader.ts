@@ -2,6 +2,7 @@
 
 import { BackendError } from "../../contract/index.ts";
 import { checkPosition } from "../changes/event-order.ts";
+import { RollbackError } from "../changes/rollback.ts";
 import type { FeedEvent, Position } from "../feed-event.ts";
 import type { History } from "./history.ts";
 import type { LogRecord, PolledLog } from "./polled-log.ts";
@@ -23,7 +24,7 @@ export class LogReader {
 
   async latest(): Promise<Position> {
     const floor = this.#history.highest;
-    const reply = await this.#log.latest(this.#signal);
+    const reply = await this.#askLatest();
     const head = typeof reply === "object" ? reply : undefined;
     const position = checkPosition(head?.position ?? reply, "latest");
     this.#history.endedAt(position, floor);
@@ -46,6 +47,16 @@ export class LogReader {
     const records = await this.#recordsAfter(after);
     if (records.length === 0) return { events: [missingAfter(after)], more: false };
     return this.#pageOf(records, after, latest);
+  }
+
+  /** The SDK's own logs can find a rollback that no position shows. */
+  async #askLatest(): ReturnType<PolledLog["latest"]> {
+    try {
+      return await this.#log.latest(this.#signal);
+    } catch (error) {
+      if (error instanceof RollbackError) this.#history.lose(error.reason);
+      throw error;
+    }
   }
 
   async #recordsAfter(after: Position): Promise<readonly LogRecord[]> {

@@ -1,0 +1,26 @@
+/** The options for `tls.connect` that an address asks for. */
+
+import { readFile } from "node:fs/promises";
+import { invalidAddress } from "../plugin/index.ts";
+import type { Settings } from "./address.ts";
+import type { SqlLogin } from "./sql-system.ts";
+
+/** Reads the files for each login, so that renewed certificates need no restart. */
+export async function readTlsOptions({
+  host,
+  tls,
+  tlsServerName,
+}: Settings): Promise<SqlLogin["tls"]> {
+  if (tls === undefined) return undefined;
+  const contents: Record<string, string> = {};
+  for (const [name, path] of Object.entries(tls)) {
+    const text = await readFile(path, "utf8").catch(({ code }: NodeJS.ErrnoException) => {
+      throw invalidAddress(`the ${name} file cannot be read (${code}): check its path`);
+    });
+    // With an empty `ca`, Node would trust the public authorities instead.
+    if (!text.includes("-----BEGIN "))
+      throw invalidAddress(`the ${name} file is not in PEM format: check its path`);
+    contents[name] = text;
+  }
+  return { ...contents, host: tlsServerName ?? host, rejectUnauthorized: true };
+}
