@@ -276,6 +276,50 @@ describe("the calls that are shown", () => {
   });
 });
 
+describe("a write that is lost while it overlaps another", () => {
+  /** Loses the first of two overlapping writes in the stores with these numbers. */
+  function racesIn(...numbers: number[]): Subject {
+    const racy = new Set<Entries>();
+    const seen = new Set<Entries>();
+    return onMap((entries, inner) => {
+      if (!seen.has(entries) && numbers.includes(seen.add(entries).size)) racy.add(entries);
+      let running = 0;
+      return {
+        async put(...args) {
+          running++;
+          await nextTurn();
+          if (running-- === 1 || !racy.has(entries)) await inner.put(...args);
+        },
+      };
+    });
+  }
+
+  async function crashAfterRace(context: Context): Promise<void> {
+    await Promise.all(["a", "b"].map((name) => apply(context.backend, name)));
+    await crashAfter()(context);
+  }
+
+  // The first store is the suite's probe, and the second the check's.
+  test("is replayed several times", async () => {
+    const lines = await explained(crashAfterRace, racesIn(2, 12));
+    expect(lines.at(-1)).toBe("(these calls alone show it, without the check's crash or fault)");
+  });
+
+  test("is not blamed on the crash if no replay shows it", async () => {
+    const lines = await explained(crashAfterRace, racesIn(2));
+    expect(lines.at(-1)).toMatch(/overlapped `put` of Node b, so a race is a possible cause/);
+  });
+});
+
+test("damage that the suite did not cause is a wrong result", async () => {
+  const damaged = [{ where: "a.tmp", reason: "it is not an envelope", known: {} }];
+  const subject = onMap((entries) => ({
+    load: async () => ({ entries: entries.values(), damaged: entries.size > 0 ? damaged : [] }),
+  }));
+  const [summary] = await explained(crashAfter("a"), subject);
+  expect(summary).toMatch(/^`load` reported an object as damaged, although no entry .* a\.tmp: /);
+});
+
 function storesAndThrows(outcome: "none" | "unknown"): Subject {
   return onMap((_, inner) => ({
     async put(...args) {

@@ -5,6 +5,7 @@ import { plural } from "../../checks/scenarios/plural.ts";
 import { type DriverCall, overlaps } from "../../stores/driver-calls/driver-call.ts";
 import { describeCall, describeHook, describePages } from "./describe-call.ts";
 import { type Disagreement, timeOf } from "./disagreement.ts";
+import { describeStatements } from "./statements.ts";
 
 /** How many calls of each sort are shown. */
 const shownCalls = 5;
@@ -36,7 +37,9 @@ export function callLines(
     const mark = call === found.call ? "   ← wrong" : "";
     lines.push(`#${index + 1} ${handle}${describeCall(call, found)}${during}${mark}`);
     if (call === found.call || call.written)
-      lines.push(...describePages(call).map((page) => `   ${page}`));
+      lines.push(
+        ...[...describePages(call), ...describeStatements(call)].map((part) => `   ${part}`),
+      );
   }
   return lines;
 }

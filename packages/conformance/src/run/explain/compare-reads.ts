@@ -1,5 +1,6 @@
 /** Compares `load`, `read`, `get` and `list` with the map. */
 
+import { visible } from "@engenho/sdk/internal";
 import { type DriverCall, hasResult, type Item } from "../../stores/driver-calls/driver-call.ts";
 import type { Disagreement } from "./disagreement.ts";
 import { matches, type Model, type Version } from "./model.ts";
@@ -25,9 +26,21 @@ export function* compareReads(model: Model): Generator<Disagreement> {
     const total = found.size + lost.length;
     const share = total > 3 ? `; it returned ${found.size} of ${total} entries` : "";
     for (const each of lost) yield { ...each, summary: each.summary + share };
+    yield* compareDamage(model, call);
     if (call.reply?.position === undefined) continue;
     for (const item of [...bySize, ...missing]) yield* compareWithPosition(model, call, item);
   }
+}
+
+/** The suite's own damage ends the comparison. A crash must leave none. */
+function* compareDamage(model: Model, call: DriverCall): Generator<Disagreement> {
+  const damage = call.reply?.damage;
+  if (damage === undefined) return;
+  // An outside writer, or the system itself, may store anything.
+  const hasOutsideWrite = model.history.some(({ handle, written }) => !handle && written);
+  if (hasOutsideWrite || !model.keys.every((item) => model.isPlain(item))) return;
+  const summary = `${methodOf(call)} reported an object as damaged, although no entry is missing and the suite has damaged nothing: ${visible(damage)}`;
+  yield { rule: "false damage", summary, call };
 }
 
 /** The stream continues after a load's position, so the entries must be at least that recent. */

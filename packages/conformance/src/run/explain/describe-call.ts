@@ -6,6 +6,7 @@ import { plural } from "../../checks/scenarios/plural.ts";
 import type { DriverCall, Item, LogEvent, Reply } from "../../stores/driver-calls/driver-call.ts";
 import type { Disagreement } from "./disagreement.ts";
 import { openingHooks } from "./model.ts";
+import { describeSqlCall } from "./statements.ts";
 import { describeError, nameOf, showValue, sizeOf } from "./words.ts";
 
 /** What the suite did. It is empty for an open, which the handle's first call shows. */
@@ -19,6 +20,7 @@ export function describeHook({ method, argument, written = [] }: DriverCall): st
 
 export function describeCall(call: DriverCall, found: Disagreement): string {
   const { method, batch } = call;
+  if (method === "query" || method === "connect") return describeSqlCall(call);
   const part = batch && batch.length > 1 ? `, ${batch.indexOf(call) + 1} of ${batch.length}` : "";
   const prefix = batch === undefined ? "" : `writeMany${part}: `;
   return `${prefix}${method}(${argumentsOf(call, found).join(", ")}) → ${resultOf(call, found)}`;

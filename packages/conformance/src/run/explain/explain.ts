@@ -16,8 +16,10 @@ import { describeHook } from "./describe-call.ts";
 import { type Disagreement, timeOf } from "./disagreement.ts";
 import { findGap, findHang, findStall } from "./interruptions.ts";
 import { isFault, Model } from "./model.ts";
-import { type Proof, reduce } from "./reduce.ts";
+import { type Proof, reduce, rivalOf } from "./reduce.ts";
 import type { ReplayTarget } from "./replay.ts";
+import { findHiddenLoss } from "./statements.ts";
+import { methodOf, nameOf } from "./words.ts";
 
 type Explained = Pick<RequirementReport, "explanation" | "remarks">;
 type Symptom = Pick<Finding, "message" | "error" | "isTimeLimit">;
@@ -70,7 +72,13 @@ async function explainRecord(
   const { found, history } = reduced ?? proof;
   const lines = callLines(history, found, reduced !== undefined);
   const needsMore = isFirst && reduction === "passes" && found.call.method === "load";
-  if (needsMore) {
+  const rival = isFirst && reduced === undefined && found.call.method === "load" && rivalOf(proof);
+  if (rival) {
+    const other = rival.written?.[0];
+    const what = `${methodOf(rival)}${other ? ` of ${nameOf(other)}` : ""}`;
+    const replays = needsMore ? "no replay of the same writes went wrong, but " : "";
+    lines.push(`(${replays}that write overlapped ${what}, so a race is a possible cause)`);
+  } else if (needsMore) {
     const without = fault === undefined ? "" : " that is closed normally, without any fault";
     lines.push(`(the same writes are stored correctly in a new store${without})`);
   } else if (reduced !== undefined && fault !== undefined) {
@@ -93,7 +101,7 @@ export function prove(
 ): Proof | undefined {
   const model = new Model(record, capabilities);
   const history = [...model.history, ...record.laterCalls];
-  const wrong = firstDisagreement(model);
+  const wrong = findHiddenLoss(record) ?? firstDisagreement(model);
   if (wrong !== undefined) return { found: wrong, history };
   const failed = callBehind([...record.calls, ...record.laterCalls], message, error);
   // After a fault, an error may be right, and the check knows what is wrong with it.

@@ -58,8 +58,17 @@ export async function reduce(
 
   const all = stepsOf(history.filter(({ start }) => start < timeOf(found)));
   const { about = [] } = found;
+  // One pass proves nothing about a race. Half of the budget is kept for leaving writes out.
+  const showsAtLast = async (plan: Plan): Promise<boolean> => {
+    const mayRace = plan.isConcurrent && rivalOf({ found, history }) !== undefined;
+    while (!(await shows(plan))) {
+      const hasHalf = replays < maxReplays / 2 && performance.now() < deadline - budgetMs / 2;
+      if (!mayRace || !passes || !hasHalf) return false;
+    }
+    return true;
+  };
   for (const plan of plansFor(all.filter(canReplay), about)) {
-    if (!(await shows(plan))) continue;
+    if (!(await showsAtLast(plan))) continue;
     // Whole keys go first, because a remove has no effect without its put.
     const others = new Set(plan.steps.map(keyOf));
     for (const { key } of about) others.delete(key);
@@ -70,6 +79,21 @@ export async function reduce(
     return best;
   }
   return passes && all.every(canReplay) ? "passes" : undefined;
+}
+
+/** A write that overlapped the last write of a key in question. */
+export function rivalOf({ found, history }: Proof): DriverCall | undefined {
+  const keys = new Set(found.about?.map(({ key }) => key));
+  const writes = history.filter(
+    ({ handle, written, start }) => handle && written && start < timeOf(found),
+  );
+  const last = writes.findLast(({ written = [] }) => written.some(({ key }) => keys.has(key)));
+  // A handle's batches run one after another.
+  const isRival = (other: DriverCall): boolean =>
+    last !== undefined &&
+    overlaps(other, last) &&
+    (other.batch === undefined || other.handle !== last.handle);
+  return writes.find(isRival);
 }
 
 function keyOf({ written }: DriverCall): string {

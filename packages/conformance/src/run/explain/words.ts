@@ -13,7 +13,9 @@ import { showToken } from "../trace/describe-entry.ts";
 /** The author's method that received a call, as code. */
 export function methodOf(call: DriverCall | undefined): string {
   if (call?.handle === undefined) return "an outside writer";
-  return `\`${call.batch === undefined ? call.method : "writeMany"}\``;
+  const method = `\`${call.batch === undefined ? call.method : "writeMany"}\``;
+  // The driver of a SQL plugin is the SDK's.
+  return call.handle.sqlCalls === undefined ? method : `\`query\` (in the SDK's ${method})`;
 }
 
 export function nameOf({ key, ref }: Item): string {
@@ -61,8 +63,13 @@ export function describeDifference(found: Content, written: Content): string {
   if (inActual >= 0) return `${sizes}, which contain the right ones from byte ${inActual}`;
   const offset = actual.findIndex((byte, index) => byte !== expected[index]);
   if (offset < 0) return `only the first ${actual.length} of ${sizeOf(written)}`;
-  const hex = (bytes: Buffer): string =>
-    bytes.toString("hex", offset, offset + 8).replaceAll(/..(?!$)/g, "$& ");
-  const difference = `from byte ${offset}, ${hex(actual)} instead of ${hex(expected)}`;
-  return `${sizes}; ${difference}`;
+  const parts = [actual, expected].map((bytes) => bytes.subarray(offset));
+  return `${sizes}; from byte ${offset}, ${parts.map(describeStart).join(" instead of ")}`;
+}
+
+/** The first bytes, as text if they are printable. */
+function describeStart(bytes: Buffer): string {
+  const [text = ""] = /^[ -~]*/.exec(bytes.toString("latin1", 0, 24)) ?? [];
+  if (text.length >= 8) return `the text ${showValue(text)}`;
+  return bytes.toString("hex", 0, 8).replaceAll(/..(?!$)/g, "$& ");
 }

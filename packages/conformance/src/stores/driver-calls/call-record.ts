@@ -2,6 +2,7 @@
 
 import { decodeEnvelope, type ResourceRef } from "@engenho/sdk";
 import { tryReading } from "../history/entry-reference.ts";
+import type { Direction } from "../relay/fault.ts";
 import { type CallArguments, type DriverCall, type Handle, keyed } from "./driver-call.ts";
 
 /** Bounds memory. Nearly every bug shows long before. */
@@ -34,6 +35,10 @@ export class CallRecord {
   readonly laterCalls: DriverCall[] = [];
   /** From this time on, the store may have changes that the record lacks. */
   endsAt: number = Infinity;
+  /** The calls of a SQL plugin's `connect` and `query` that have not settled. */
+  readonly runningSql: Set<DriverCall> = new Set();
+  /** The last message that the relay lost while only calls of `query` were running. */
+  lastLoss: { readonly direction: Direction; readonly calls: readonly DriverCall[] } | undefined;
   #items = 0;
 
   constructor(original?: CallRecord) {
@@ -46,6 +51,13 @@ export class CallRecord {
 
   endComparison(): void {
     this.endsAt = Math.min(this.endsAt, tick());
+  }
+
+  /** Call it when the relay has cut a connection in place of delivering a message. */
+  noteLoss(direction: Direction): void {
+    const calls = [...this.runningSql];
+    if (calls.length > 0 && calls.every(({ method }) => method === "query"))
+      this.lastLoss = { direction, calls };
   }
 
   /** Counts what the record keeps. */

@@ -51,6 +51,20 @@ export interface Handle {
   isPolled: boolean;
   isObjectStore: boolean;
   isClosing: boolean;
+  /** Set for a SQL plugin: the latest calls of its `connect` and `query`. */
+  sqlCalls?: DriverCall[];
+}
+
+/** A call of `query`, without any value. */
+export interface Statement {
+  /** The start of its text, without literals. */
+  readonly sql: string;
+  /** The types of its values, such as `2 strings, a Buffer of 120 bytes`. */
+  readonly values: string;
+  /** The number of rows and the size of their bytes, if it returned any. */
+  rows?: string;
+  /** Whether its values or rows have bytes. */
+  hasBytes: boolean;
 }
 
 /** A call of a method, or something that the suite did to the store. */
@@ -74,6 +88,7 @@ export interface DriverCall {
   batch?: readonly DriverCall[];
   /** The requests into which the call was split for a driver program. */
   pages?: Page[];
+  readonly statement?: Statement;
   reply?: Reply;
   found?: Item[];
   events?: LogEvent[];

@@ -1,4 +1,4 @@
-/** Records the calls of one handle's Driver, log, `writeMany` or ObjectStore. */
+/** Records the calls of one handle's Driver, log, `writeMany`, ObjectStore or SQL client. */
 
 import type {
   BatchedWrite,
@@ -12,6 +12,7 @@ import type {
   StoreChange,
 } from "@engenho/sdk";
 import type { ObjectStore } from "@engenho/sdk/object-store";
+import type { SqlSystem } from "@engenho/sdk/sql";
 import { type CallRecord, tick } from "./call-record.ts";
 import { contentOf } from "./content.ts";
 import {
@@ -24,6 +25,7 @@ import {
   type Reply,
 } from "./driver-call.ts";
 import { intercept, type Interceptors } from "./intercept.ts";
+import { recordSql } from "./record-sql.ts";
 
 export type WriteMany = (writes: readonly BatchedWrite[]) => unknown;
 export type SendPage = (
@@ -101,6 +103,10 @@ export class HandleRecorder {
       for (const call of batch) call.batch = batch;
       return writeMany(writes);
     };
+  }
+
+  sql(system: SqlSystem): SqlSystem {
+    return recordSql(system, this.#record, this.#handle);
   }
 
   pages(send: SendPage): SendPage {

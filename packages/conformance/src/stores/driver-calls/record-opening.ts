@@ -3,6 +3,7 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import type { Driver, PolledLog, StoreBackend } from "@engenho/sdk";
 import type { ObjectStore } from "@engenho/sdk/object-store";
+import type { SqlSystem } from "@engenho/sdk/sql";
 import type { CallRecord } from "./call-record.ts";
 import { HandleRecorder, type SendPage, type WriteMany } from "./handle-recorder.ts";
 
@@ -64,6 +65,7 @@ function observe(opening: Opening, role: string, code: unknown): unknown {
   if (role === "log") return recorder.log(code as PolledLog);
   if (role === "writeMany") return recorder.writeMany(code as WriteMany);
   if (role === "polledChanges") return (recorder.polledChanges = code);
+  if (role === "sql") return recorder.sql(code as SqlSystem);
   if (role === "pages") return recorder.pages(code as SendPage);
   // A later SDK may have more roles.
   if (role !== "driver" && role !== "objects") return code;
