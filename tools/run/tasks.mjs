@@ -194,6 +194,7 @@ function program(name, file) {
 }
 
 const mutants = program("mutants", "tools/mutants/main.ts");
+const libraries = program("client libraries", "tools/libraries/main.ts");
 const picture = program("terminal picture", "tools/picture/main.ts");
 const record = program("recording", "tools/release/record/main.ts");
 const fuzz = program("hostile inputs", "packages/sdk/test/hostile/cli/main.ts");
@@ -252,6 +253,7 @@ export const tasks = {
       : [],
   ],
   mutants: (passedArguments) => [[mutants(passedArguments)]],
+  libraries: (passedArguments) => [[libraries(passedArguments)]],
   picture: () => [[picture([])]],
   pack: () => [[build], [{ name: "tarballs in packs/", command: ["node", "tools/pack.ts"] }]],
   record: () => [[build], [record([])]],
@@ -279,6 +281,7 @@ export const tasks = {
       },
     ],
     [mutants([])],
+    [libraries([])],
     [fuzz([])],
     [faults(["raft", "--minutes", "10"])],
   ],

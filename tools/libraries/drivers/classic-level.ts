@@ -1,0 +1,53 @@
+/** An exclusive store on LevelDB, with atomic restores. */
+
+import { BackendError, createBackend, type Driver } from "@engenho/sdk";
+import { ClassicLevel } from "classic-level";
+import { embeddedSubject } from "./embedded-subject.ts";
+import { entryOf, keyOf, valueOf } from "./layout.ts";
+
+type Database = ClassicLevel<string, Buffer>;
+
+async function openDatabase(directory: string): Promise<Database> {
+  const db: Database = new ClassicLevel(directory, { valueEncoding: "buffer" });
+  try {
+    await db.open();
+    return db;
+  } catch (cause) {
+    if ((cause as { cause?: { code?: string } }).cause?.code !== "LEVEL_LOCKED") throw cause;
+    throw new BackendError("locked", "another handle has the store open", { verb: "open", cause });
+  }
+}
+
+function driverOf(db: Database): Driver {
+  return {
+    async load() {
+      const pairs = await db.iterator().all();
+      return { entries: pairs.map(([key, value]) => entryOf(key, value)) };
+    },
+    put: (entry) => db.put(keyOf(entry.ref), valueOf(entry)),
+    remove: (ref) => db.del(keyOf(ref)),
+    async replaceAll(entries) {
+      const old = await db.keys().all();
+      const batch = db.batch();
+      for (const key of old) batch.del(key);
+      for (const entry of entries) batch.put(keyOf(entry.ref), valueOf(entry));
+      await batch.write();
+    },
+    close: () => db.close(),
+  };
+}
+
+export default embeddedSubject({
+  name: "classic-level",
+  open: async (directory) =>
+    await createBackend(driverOf(await openDatabase(directory)), {
+      name: "classic-level",
+      capabilities: { durability: "process", sharing: "exclusive" },
+    }),
+  async truncate(directory, ref) {
+    const db = await openDatabase(directory);
+    const value = await db.get(keyOf(ref));
+    if (value !== undefined) await db.put(keyOf(ref), value.subarray(0, -10));
+    await db.close();
+  },
+});

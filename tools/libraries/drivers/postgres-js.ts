@@ -1,0 +1,20 @@
+/** PostgreSQL through postgres.js. */
+
+import { createSqlPlugin, type SqlPlugin } from "@engenho/sdk/sql";
+import postgres from "postgres";
+import { numbered, postgresSystem } from "./postgres-system.ts";
+
+export const plugin: SqlPlugin = createSqlPlugin({
+  ...postgresSystem,
+  async connect({ host, port, user, password, database, signal }) {
+    const pool = postgres({ host, port, user, password, database, max: 1, onnotice() {} });
+    const end = (): Promise<void> => pool.end({ timeout: 0 });
+    signal.addEventListener("abort", () => void end());
+    // The pool itself would continue a transaction on a new connection.
+    const connection = await pool.reserve();
+    return {
+      query: async (sql, values) => [...(await connection.unsafe(numbered(sql), values as never))],
+      close: end,
+    };
+  },
+});
