@@ -22,6 +22,7 @@ import { writeMutants } from "./core/writes.ts";
 import { delayedEffectMutants } from "./cross-profile/delayed-effects.ts";
 import { edgeCaseMutants } from "./cross-profile/edge-cases.ts";
 import { longScenarioMutants } from "./cross-profile/long-scenarios.ts";
+import { otherPathMutants } from "./cross-profile/other-paths.ts";
 import { sizeLimitMutants } from "./cross-profile/size-limits.ts";
 import { corruptionMutants } from "./durability/corruption.ts";
 import { crashMutants } from "./durability/crashes.ts";
@@ -30,6 +31,7 @@ import { fileMutants } from "./durability/files.ts";
 import { durabilityMutants } from "./durability/persistence.ts";
 import { writeAheadLogMutants } from "./durability/write-ahead-log.ts";
 import { externalEdgeCaseMutants } from "./external/edge-cases.ts";
+import { errorReplyMutants } from "./external/error-replies.ts";
 import { layerMutants } from "./external/layers.ts";
 import { networkFaultMutants } from "./external/network-faults.ts";
 import { externalMutants } from "./external/other-clients.ts";
@@ -95,5 +97,7 @@ export const mutants: readonly Mutant[] = [
   ...serverMutants,
   ...networkFaultMutants,
   ...layerMutants,
+  ...errorReplyMutants,
+  ...otherPathMutants,
   ...reportedMutants,
 ];

@@ -1,9 +1,11 @@
 /** The requirements that break connections, on the suite's own key-value server. */
 
 import { setTimeout as sleep } from "node:timers/promises";
+import { BackendError } from "@engenho/sdk";
 import { expect, test } from "vitest";
 import { requirements, runSuite, type Subject } from "../src/index.ts";
 import { mutants } from "../mutants/index.ts";
+import { remoteObjects, remotePolled } from "../mutants/subjects/remote/layers.ts";
 import { remote, remoteSubject } from "../mutants/subjects/remote/subject.ts";
 import type { RequirementReport } from "../src/verdict/report.ts";
 import { traceLines } from "../src/report/trace-lines.ts";
@@ -33,6 +35,41 @@ test.concurrent.each([
   expect(new Map(results.map(({ id, status, message }) => [id, message ?? status]))).toEqual(
     new Map(ids.map((id) => [id, "passed"])),
   );
+});
+
+const unchanged = (): object => ({});
+const overHttp = { hasEndpoint: true, usesHttp: true };
+const sweeps = ["CORE-027", "CONC-014", "EXT-020"];
+const sizes = ["CORE-125", "CORE-126"];
+
+test.concurrent.each([
+  ["driver passes error replies", remoteSubject(overHttp), sweeps],
+  ["object store passes error replies", remoteObjects(unchanged, overHttp)(() => {}), ["CONC-014"]],
+  ["object store passes large input", remoteObjects(unchanged)(() => {}), ["CORE-123", ...sizes]],
+  ["log passes large input", remotePolled(unchanged)(() => {}), sizes],
+])("a correct %s", async (_, subject, ids) => {
+  const results = await resultsOf(subject, ids, { quick: true });
+  expect(results.map(({ status, message }) => message ?? status)).toEqual(ids.map(() => "passed"));
+  expect(results.flatMap(({ notes = [] }) => notes).join("\n")).not.toContain("no error reply");
+});
+
+test("the report says that a client without HTTP got no error reply", async () => {
+  const [result] = await resultsOf(remoteSubject({ hasEndpoint: true }), ["CORE-027"], {
+    quick: true,
+  });
+  expect(result?.notes).toContainEqual(expect.stringContaining("no error reply was tried"));
+});
+
+test("a restore may be refused as too large", async () => {
+  const subject = remoteSubject({}, (inner) => ({
+    async commit(transaction) {
+      if (transaction.puts.length <= 5_000) return await inner.commit(transaction);
+      throw new BackendError("too_large", "a transaction may have 5,000 writes");
+    },
+  }));
+  expect(await resultsOf(subject, ["CORE-126"])).toMatchObject([
+    { status: "passed", notes: [expect.stringContaining("refused with too_large")] },
+  ]);
 });
 
 test("a subject that names an endpoint and ignores the relay is skipped, not passed", async () => {

@@ -22,6 +22,7 @@ import { optionalMethodRequirements } from "./core/optional-methods.ts";
 import { preconditionRequirements } from "./core/preconditions.ts";
 import { referenceRequirements } from "./core/references.ts";
 import { sharingRequirements } from "./core/sharing.ts";
+import { sizeRequirements } from "./core/sizes.ts";
 import { stateRequirements } from "./core/states.ts";
 import { compactionRequirements } from "./durability/compaction.ts";
 import { corruptionRequirements } from "./durability/corruption.ts";
@@ -76,6 +77,7 @@ export const requirements: readonly Requirement[] = [
   ...corruptionRequirements,
   ...externalWriteRequirements,
   ...layoutRequirements,
+  ...sizeRequirements,
   ...lostLockRequirements,
   ...objectStoreRequirements,
   ...openingRequirements,

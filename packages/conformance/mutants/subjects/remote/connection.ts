@@ -37,8 +37,8 @@ export function connectionLost(): BackendError {
 }
 
 /** The requests that wait for a reply. */
-class Pending {
-  readonly closed = new AbortController();
+export class Pending {
+  readonly closed: AbortController = new AbortController();
   readonly #replies = new Map<number, PromiseWithResolvers<unknown>>();
   #lastId = 0;
 
@@ -66,24 +66,29 @@ class Pending {
     };
   }
 
+  reject(id: number, error: Error): void {
+    this.#replies.get(id)?.reject(error);
+    this.#replies.delete(id);
+  }
+
   resolve({ id, result }: Reply): void {
     this.#replies.get(id)?.resolve(result);
     this.#replies.delete(id);
   }
 }
 
-interface Request {
+export interface Request {
   readonly id: number;
   readonly name: keyof Api;
   readonly args: readonly unknown[];
 }
 
-interface Reply {
+export interface Reply {
   readonly id: number;
   readonly result: unknown;
 }
 
-async function answer(api: Api, { id, name, args }: Request): Promise<Reply> {
+export async function answer(api: Api, { id, name, args }: Request): Promise<Reply> {
   return { id, result: await Reflect.apply(api[name], api, args) };
 }
 

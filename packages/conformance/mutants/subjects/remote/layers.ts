@@ -13,9 +13,10 @@ const keysPerPage = 1_000;
 /** An object store with a bug in its methods. */
 export function remoteObjects(
   bug: (inner: ObjectStore, reached: Reached) => Partial<ObjectStore>,
+  options: Pick<RemoteOptions, "usesHttp"> = {},
 ): (reached: Reached) => Subject {
   return (reached) =>
-    layered("object store", (handle) => {
+    layered("object store", options, (handle) => {
       const inner = objectsOf(handle);
       return createObjectStoreBackend(
         { ...inner, ...bug(inner, reached) },
@@ -29,7 +30,7 @@ export function remotePolled(
   bug: (inner: PolledLog, reached: Reached) => Partial<PolledLog>,
 ): (reached: Reached) => Subject {
   return (reached) =>
-    layered("polled log", (handle) => {
+    layered("polled log", {}, (handle) => {
       const { api, store } = handle;
       const inner: PolledLog = {
         pollMs: 100,
@@ -43,8 +44,12 @@ export function remotePolled(
 }
 
 /** Leaves out the hooks that depend on how the plain driver lays out a store. */
-function layered(name: string, backendOf: NonNullable<RemoteOptions["backendOf"]>): Subject {
-  const subject = remoteSubject({ hasEndpoint: true, backendOf });
+function layered(
+  name: string,
+  options: RemoteOptions,
+  backendOf: NonNullable<RemoteOptions["backendOf"]>,
+): Subject {
+  const subject = remoteSubject({ ...options, hasEndpoint: true, backendOf });
   const open = subject.open.bind(subject);
   return {
     name,

@@ -15,6 +15,7 @@ import type { Reached } from "../../mutant.ts";
 import { bodyLimit } from "../body-limit.ts";
 import { apiOf, type Connection, connectInProcess, connectOverTcp, listen } from "./connection.ts";
 import { correctParts, driverOf, type Handle, type Parts } from "./driver.ts";
+import { connectOverHttp, listenForHttp } from "./http.ts";
 import { Server } from "./server.ts";
 
 /** Given the correct parts of a handle's driver, returns those to replace. */
@@ -25,6 +26,8 @@ export interface RemoteOptions {
   readonly isExclusive?: boolean;
   /** Whether the subject names an `endpoint`, in place of a `disconnect` hook. Default: false. */
   readonly hasEndpoint?: boolean;
+  /** Whether the endpoint of a shared store speaks HTTP. Default: false. */
+  readonly usesHttp?: boolean;
   /**
    * Whether the driver of a shared store has `sync`, without which reads can lag. Default: true.
    */
@@ -52,6 +55,7 @@ export function remoteSubject(
   {
     isExclusive = false,
     hasEndpoint = false,
+    usesHttp = false,
     hasSync = true,
     feedTimeoutMs = 10_000,
     defaultNamespace,
@@ -62,12 +66,14 @@ export function remoteSubject(
 ): Subject {
   const name = `remote, ${isExclusive ? "exclusive" : "shared"}${hasEndpoint ? ", by endpoint" : ""}`;
   const server = new Server();
+  const startServer = usesHttp ? listenForHttp : listen;
+  const connectTo = usesHttp ? connectOverHttp : connectOverTcp;
   const networks = new Map<string, Network[]>();
   let listening: Promise<TcpEndpoint> | undefined;
   let endpoint: TcpEndpoint | undefined;
 
   const open = async (context: StoreContext): Promise<StoreBackend> => {
-    if (hasEndpoint) endpoint = await (listening ??= runOutsideScopes(() => listen(server)));
+    if (hasEndpoint) endpoint = await (listening ??= runOutsideScopes(() => startServer(server)));
     const store = storeOf(context);
     const network: Network = { connections: new Set(), isBlocked: false };
     networks.set(store, [...(networks.get(store) ?? []), network]);
@@ -80,7 +86,7 @@ export function remoteSubject(
       api: apiOf((request, args) => parts.connection().send(request, args)),
       connect() {
         const connection = context.endpoint
-          ? connectOverTcp(context.endpoint)
+          ? connectTo(context.endpoint)
           : connectInProcess(server);
         network.connections.add(connection);
         if (network.isBlocked) connection.close();

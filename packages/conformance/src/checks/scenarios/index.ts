@@ -21,3 +21,4 @@ export * from "./steps/contention.ts";
 export * from "./steps/outages.ts";
 export * from "./steps/layouts.ts";
 export * from "./steps/dry-runs.ts";
+export * from "./steps/sizes.ts";

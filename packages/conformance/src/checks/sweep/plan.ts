@@ -2,7 +2,7 @@
 
 import type { Arrival, Direction, Ending, Fault } from "../../stores/relay/fault.ts";
 import type { Random } from "../scenarios/random.ts";
-import { type Call, replace, type Size } from "./calls.ts";
+import { type Call, firstOpen, replace, type Size } from "./calls.ts";
 import type { Disturbance, Meanwhile, MessageCounts, Trial } from "./trial.ts";
 
 /** How much a sweep tries. `disconnect` is all that a subject without an endpoint allows. */
@@ -21,6 +21,9 @@ const mostMessages: Readonly<Record<Extent, number>> = {
 };
 
 const quickFaults = 3;
+
+/** Even a quick run should reach every method that a call uses. */
+const leastErrorReplies = 8;
 
 export const lostRequest: Disturbance = {
   direction: "request",
@@ -74,6 +77,26 @@ export function planTrials(options: PlanOptions): Trial[] {
   return size === "small" ? [...likely, ...atOneMessage(faults)] : likely;
 }
 
+/** A 503 at each request of a call that uses HTTP. Each method of a client reads its own status. */
+export function planErrorReplies(options: PlanOptions): Trial[] {
+  const { call, size, extent, messages, random } = options;
+  if (size === "large" && extent !== "full") return [];
+  const refused: Disturbance = { ...lostRequest, ending: "error reply" };
+  // To a call that only reads, it makes no difference whether the server got the request.
+  const faults: Disturbance[] = onlyReads(call)
+    ? [refused]
+    : [refused, { ...refused, direction: "reply" }];
+  const most = Math.max(mostMessages[extent], leastErrorReplies);
+  return faults.flatMap((fault) =>
+    someMessages(messages[fault.direction], most, random).map((message) => ({
+      ...fault,
+      call,
+      size,
+      message,
+    })),
+  );
+}
+
 /** Up to `most` of the numbers below `count`, in ascending order. */
 export function someMessages(count: number, most: number, random: Random): number[] {
   const all = Array.from({ length: count }, (_, index) => index);
@@ -82,6 +105,10 @@ export function someMessages(count: number, most: number, random: Random): numbe
 
 export function receivesData({ type }: Call): boolean {
   return type === "open" || type === "read";
+}
+
+function onlyReads(call: Call): boolean {
+  return receivesData(call) && call !== firstOpen;
 }
 
 function everyFault(random: Random): Fault[] {

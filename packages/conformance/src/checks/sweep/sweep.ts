@@ -7,7 +7,14 @@ import { recoveryTimeoutMs } from "../../stores/timing/result-timeout.ts";
 import { Random } from "../scenarios/random.ts";
 import { type Call, firstOpen, repeatsWrites, type Size } from "./calls.ts";
 import { inLanes } from "./lanes.ts";
-import { type Extent, lostReply, lostRequest, planTrials, someMessages } from "./plan.ts";
+import {
+  type Extent,
+  lostReply,
+  lostRequest,
+  planErrorReplies,
+  planTrials,
+  someMessages,
+} from "./plan.ts";
 import type { TrackedStore } from "./tracked-store.ts";
 import {
   type Disturbance,
@@ -24,12 +31,15 @@ export async function sweep(context: Context, calls: readonly Call[]): Promise<v
     .flatMap((call) => call.sizes.map((size) => ({ call, size })))
     .filter(({ size }) => size === "small" || !isQuick(context.size));
   let strikes = 0;
+  let usesHttp = false;
   await inLanes(context, jobs, async ({ call, size }, lane) => {
     const runPlan = async (run: (trial: Trial) => Promise<TrialResult>): Promise<void> => {
-      const { messages } = await run(counting(call, size));
+      const { messages, isHttp } = await run(counting(call, size));
+      usesHttp ||= isHttp;
       const random = new Random(lane.seed);
       const isRepetition = repeatsWrites(call, context.capabilities);
-      for (const trial of planTrials({ call, size, extent, messages, isRepetition, random }))
+      const plan = { call, size, extent, messages, isRepetition, random };
+      for (const trial of [...planTrials(plan), ...(isHttp ? planErrorReplies(plan) : [])])
         if (!lane.isStopped && (await strike(trial, run))) strikes++;
     };
     if (call === firstOpen) {
@@ -43,6 +53,7 @@ export async function sweep(context: Context, calls: readonly Call[]): Promise<v
     });
   });
   if (strikes === 0) context.notApplicable("these calls send nothing through the relay");
+  if (!usesHttp) context.note("no error reply was tried: that needs plain HTTP/1 to an endpoint");
 }
 
 /** A fault that lasts until a timeout, for up to `most` messages of a call. */

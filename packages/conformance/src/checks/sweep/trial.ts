@@ -43,6 +43,8 @@ export interface TrialResult {
   /** False if the call ended before that message. */
   readonly hasStruck: boolean;
   readonly messages: MessageCounts;
+  /** Whether the handle speaks HTTP, so that the relay can answer it. */
+  readonly isHttp: boolean;
   readonly check?: PreparedCall["check"] | undefined;
 }
 
@@ -71,6 +73,11 @@ export async function runTrial(store: TrackedStore, trial: Trial): Promise<Trial
   if (trial.message !== Infinity) store.instance.recordFault(fault);
 
   const striking = relay?.aim(trial, trial.message);
+  if (trial.message !== Infinity && trial.arrives === "nothing" && trial.ending === "cut") {
+    // Recording the fault has just made this store the active one.
+    const record = scope?.history?.position.store?.driverCalls;
+    void striking?.then((hasStruck) => hasStruck && record?.noteLoss(trial.direction));
+  }
   const calls = new RunningCalls(store, trial, prepared);
   let messages = { request: stages, reply: stages };
   if (relay !== undefined) {
@@ -85,7 +92,8 @@ export async function runTrial(store: TrackedStore, trial: Trial): Promise<Trial
     await disconnectAt(store, trial.message, calls.ended);
   }
   await calls.finish();
-  return { hasStruck: (await striking) ?? true, messages, check: prepared.check };
+  const isHttp = relay?.hasSeenHttp === true;
+  return { hasStruck: (await striking) ?? true, messages, isHttp, check: prepared.check };
 }
 
 /** The call of a trial, and those beside it. */
@@ -237,7 +245,7 @@ const arrivals: Readonly<Record<Arrival, string>> = {
   everything: "all",
 };
 
-const endings: Readonly<Record<Ending, string>> = {
+const endings: Readonly<Record<Exclude<Ending, "error reply">, string>> = {
   cut: "the connection was cut",
   "cut client": "the client was cut off, and the server got the rest later",
   "cut server": "the server was cut off, which the client learned later",
@@ -248,6 +256,11 @@ function describeFault(trial: Trial, hasRelay: boolean): string {
   const { direction, message, arrives, ending, meanwhile } = trial;
   if (message === Infinity) return "there was no fault";
   if (!hasRelay) return "the connection broke";
+  if (ending === "error reply") {
+    const fate =
+      direction === "request" ? "without forwarding it" : "after the server had answered it";
+    return `the relay answered HTTP request ${message + 1} with 503, ${fate}`;
+  }
   const arrival = `${arrivals[arrives]} of ${direction} ${message + 1} arrived`;
   if (meanwhile === "outage") return `${arrival} before a short outage`;
   if (meanwhile === "other handle") return `${arrival} before the client went silent`;

@@ -16,9 +16,9 @@ export const objectStoreRequirements: readonly Requirement[] = [
   coreMust({
     id: "CORE-123",
     title:
-      "The `ObjectStore` under `createObjectStoreBackend` behaves like a sorted map whose `create` never replaces, also with several pages of keys and of removed keys.",
+      "The `ObjectStore` under `createObjectStoreBackend` behaves like a sorted map whose `create` never replaces, also with large objects, and with several pages of keys and of removed keys.",
     why: "A store has more than one page of keys only now and then, and a key that is not listed is a lost write.",
-    fix: "Add the store's prefix to `after`, and remove it from the keys. Continue past an empty page if the system says that more follow. Split a `remove` into batches that the system accepts.",
+    fix: "Add the store's prefix to `after`, and remove it from the keys. Continue past an empty page if the system says that more follow. Keep the condition of `create` in an upload in parts. Split a `remove` into batches that the system accepts.",
     appliesTo: declares("sharing", "shared"),
     cost: "first",
     check: objectsBehaveLikeMap,
@@ -44,8 +44,11 @@ async function objectsBehaveLikeMap(context: Context): Promise<void> {
   const random = new Random(context.seed);
   // Clients split large objects into parts, commonly from 5 MiB.
   const large = Math.max(300_000, Math.min(6_000_000, context.capabilities.maxBodyBytes));
-  await bytesAreKept(objects, random, Math.min(large, inner.maxObjectBytes ?? Infinity));
-  await oneCreateWins(objects, random);
+  const maxBytes = Math.min(large, inner.maxObjectBytes ?? Infinity);
+  await bytesAreKept(objects, random, maxBytes);
+  for (let round = 0; round < 3; round++) await oneCreateWins(objects, random, [64, 64, 64, 64]);
+  // A large upload may ask whether the key exists before it starts, and not when it ends.
+  await oneCreateWins(objects, random, [maxBytes, maxBytes, 64]);
   const isSmall = context.size === "minimal";
   await pagesAreComplete(objects, isSmall ? 40 : manyKeys);
 }
@@ -59,25 +62,32 @@ async function bytesAreKept(objects: Objects, random: Random, maxBytes: number):
     await objects.create(key, bytes);
     await objects.assertContent(key, bytes, "after its create");
     await objects.assertContent(key.slice(0, -1), undefined, "while only a longer key exists");
-    const isReplaced = await objects.create(key, random.bytes(8));
-    assertEqual(isReplaced, false, `create("${key}") of an existing key`);
+    for (const length of size > 8 ? [8, size] : [8]) {
+      const isReplaced = await objects.create(key, random.bytes(length));
+      assertEqual(isReplaced, false, `create("${key}") of an existing key, with ${length} bytes`);
+    }
     await objects.assertContent(key, bytes, "after a second create");
     await objects.remove([`${prefix}missing`, key]);
     await objects.assertContent(key, undefined, "after a remove of a missing key and this one");
   }
 }
 
-async function oneCreateWins(objects: Objects, random: Random): Promise<void> {
+async function oneCreateWins(
+  objects: Objects,
+  random: Random,
+  sizes: readonly number[],
+): Promise<void> {
   const key = `${prefix}contested`;
-  for (let round = 0; round < 3; round++) {
-    const contents = Array.from({ length: 4 }, () => random.bytes(64));
-    const results = await Promise.all(contents.map((bytes) => objects.create(key, bytes)));
-    // Even the winner gets false if its request was sent twice.
-    const [winner, second] = contents.filter((_, index) => results[index]);
-    assert(second === undefined, `two concurrent calls of create("${key}") both returned true`);
-    if (winner !== undefined) await objects.assertContent(key, winner, "after concurrent creates");
-    await objects.remove([key]);
-  }
+  const contents = sizes.map((size) => random.bytes(size));
+  const results = await Promise.all(contents.map((bytes) => objects.create(key, bytes)));
+  // Even the winner gets false if its request was sent twice.
+  const [winner, second] = contents.filter((_, index) => results[index]);
+  assert(
+    second === undefined,
+    `two concurrent calls of create("${key}"), with ${winner?.length} and ${second?.length} bytes, both returned true`,
+  );
+  if (winner !== undefined) await objects.assertContent(key, winner, "after concurrent creates");
+  await objects.remove([key]);
 }
 
 async function pagesAreComplete(objects: Objects, length: number): Promise<void> {
@@ -90,7 +100,8 @@ async function pagesAreComplete(objects: Objects, length: number): Promise<void>
 
     // Some systems count removed keys towards a page, which can then be empty.
     const removed = keys.splice(1, length - 10);
-    await objects.remove(removed);
+    // A batch that has a missing key must still remove the others.
+    await objects.remove(removed.toSpliced(removed.length >> 2, 0, `${prefix}missing`));
     for (const after of ["", keys[0] ?? "", middle])
       await objects.assertListed(after, keys, `after a remove of ${removed.length} adjacent keys`);
   } finally {

@@ -1,13 +1,19 @@
-/** A step in which a driver that batches its writes gets conflicts and successes in one batch. */
+/** Steps in which a driver that batches its writes gets conflicts and successes in one batch. */
 
-import { BackendError, referenceKey } from "@engenho/sdk";
+import { BackendError, referenceKey, type ResourceRef, type StoreBackend } from "@engenho/sdk";
 import { assert, rejection } from "../../assertions.ts";
 import { plural } from "../plural.ts";
+import type { Random } from "../random.ts";
 import { describeReference } from "../references.ts";
+import type { Scenario, Write } from "../scenario.ts";
 import { sizedStep, type Step } from "../step.ts";
 import { useHandle, verifyGets } from "../verify.ts";
 
-const resources = 9;
+/** A write, and the handle that makes it. */
+export interface Contender {
+  readonly write: Write;
+  readonly by: StoreBackend;
+}
 
 /**
  * Two handles start their conditional writes in one tick. Both write every third resource, where
@@ -15,52 +21,85 @@ const resources = 9;
  */
 export function raceTwoBatches({ rounds }: { readonly rounds: number }): Step {
   return sizedStep(rounds, async (scenario, random, size) => {
-    const refs = Array.from({ length: resources }, (_, index) => ({
-      ...scenario.population.places[0],
-      name: `batched-${index}`,
-    }));
-    const verbs = ["create", "replace", "delete"] as const;
-    if (!refs.every((ref) => verbs.every((verb) => scenario.supports(verb, ref))))
+    const refs = batchedRefs(scenario, 9);
+    if (!refs.every((ref) => hasEveryPrecondition(scenario, ref)))
       return scenario.skipStep("a kind that supports preconditions");
     scenario.record(
-      `open a second handle; write ${resources} resources at once with ifRevision, every third through both handles, ${plural(size, "time")}`,
+      `open a second handle; write ${refs.length} resources at once with ifRevision, every third through both handles, ${plural(size, "time")}`,
     );
-    const first = scenario.backend;
-    const second = await scenario.awaitLongCall(
-      "opening a second handle",
-      scenario.instance.openAgain(),
-    );
-    scenario.others.push(second);
-    for (let round = 0; round < size; round++) {
-      const races = refs.map((ref, index) => {
-        const ifRevision = scenario.model.present.get(referenceKey(ref))?.revision ?? "absent";
-        const writers = [[first, second], [first], [second]][index % 3] ?? [];
-        const calls = writers.map(async (by) => {
-          const write = scenario.change(random, ref, 0.3);
-          const call = scenario.issue(write, { ifRevision }, by);
-          return { write, call, by, rejected: await rejection(call) };
-        });
-        return { ref, settled: Promise.all(calls) };
-      });
-      const winners = [];
-      for (const { ref, settled } of races) {
-        const what = `the conditional writes of ${describeReference(ref)}, made together with writes of other resources`;
-        const calls = await scenario.awaitCall(what, settled);
-        // Any other error is left to `expect`, which reports it as that write's failure.
-        const others = calls.filter(({ rejected }) => !isLostRace(rejected?.value));
-        assert(
-          others.length === 1 || others.some(({ rejected }) => rejected !== undefined),
-          `${what}: exactly one of ${calls.length} should succeed, but ${others.length} did`,
-        );
-        winners.push(...others);
-      }
-      for (const { write, call, by } of winners) await scenario.expect(write, call, undefined, by);
-      for (const handle of [first, second]) {
-        await useHandle(scenario, handle);
-        await verifyGets(scenario, refs);
-      }
-    }
+    const handles = [scenario.backend, await openSecondHandle(scenario)] as const;
+    for (let round = 0; round < size; round++) await raceBatch(scenario, random, handles, refs);
   });
+}
+
+export function batchedRefs({ population }: Scenario, length: number): ResourceRef[] {
+  return Array.from({ length }, (_, index) => ({
+    ...population.places[0],
+    name: `batched-${index}`,
+  }));
+}
+
+export function hasEveryPrecondition(scenario: Scenario, ref: ResourceRef): boolean {
+  return (["create", "replace", "delete"] as const).every((verb) => scenario.supports(verb, ref));
+}
+
+export async function openSecondHandle(scenario: Scenario): Promise<StoreBackend> {
+  const opening = scenario.instance.openAgain();
+  const second = await scenario.awaitLongCall("opening a second handle", opening);
+  scenario.others.push(second);
+  return second;
+}
+
+/** One round of {@link raceTwoBatches}. */
+export async function raceBatch(
+  scenario: Scenario,
+  random: Random,
+  [first, second]: readonly [StoreBackend, StoreBackend],
+  refs: readonly ResourceRef[],
+): Promise<void> {
+  const races = refs.map((ref, index) => {
+    const writers = [[first, second], [first], [second]][index % 3] ?? [];
+    return writers.map((by) => ({ write: scenario.change(random, ref, 0.3), by }));
+  });
+  await raceWrites(scenario, races);
+  for (const handle of [first, second]) {
+    await useHandle(scenario, handle);
+    await verifyGets(scenario, refs);
+  }
+}
+
+/**
+ * Starts all writes in one tick, each with its resource's current revision as `ifRevision`. The
+ * writes of one race are for one resource, and exactly one of them must succeed.
+ */
+export async function raceWrites(
+  scenario: Scenario,
+  races: readonly (readonly Contender[])[],
+): Promise<void> {
+  const running = races.map((contenders) =>
+    Promise.all(
+      contenders.map(async ({ write, by }) => {
+        const present = scenario.model.present.get(referenceKey(write.ref));
+        const call = scenario.issue(write, { ifRevision: present?.revision ?? "absent" }, by);
+        return { write, call, by, rejected: await rejection(call) };
+      }),
+    ),
+  );
+  const company = races.length > 1 ? ", made together with writes of other resources" : "";
+  const winners = [];
+  for (const [index, settled] of running.entries()) {
+    const ref = races[index]?.[0]?.write.ref as ResourceRef;
+    const what = `the conditional writes of ${describeReference(ref)}${company}`;
+    const calls = await scenario.awaitLongCall(what, settled, races.length);
+    // Any other error is left to `expect`, which reports it as that write's failure.
+    const others = calls.filter(({ rejected }) => !isLostRace(rejected?.value));
+    assert(
+      others.length === 1 || others.some(({ rejected }) => rejected !== undefined),
+      `${what}: exactly one of ${calls.length} should succeed, but ${others.length} did`,
+    );
+    winners.push(...others);
+  }
+  for (const { write, call, by } of winners) await scenario.expect(write, call, undefined, by);
 }
 
 function isLostRace(error: unknown): boolean {
