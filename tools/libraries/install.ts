@@ -10,7 +10,13 @@ export function installLibraries(): void {
   const scope = join(driversDirectory, "node_modules/@engenho");
   rmSync(scope, { recursive: true, force: true });
   // Each native library ships its binaries, so no install script needs to run.
-  const flags = ["--ignore-scripts", "--no-package-lock", "--no-audit", "--no-fund"];
+  const flags = [
+    "--ignore-scripts",
+    "--no-package-lock",
+    "--no-audit",
+    "--no-fund",
+    "--prefer-offline",
+  ];
   execFileSync("npm", ["install", "--prefix", driversDirectory, "--loglevel=error", ...flags], {
     stdio: "inherit",
   });

@@ -1,11 +1,13 @@
 /** A shared store in Valkey, on any client. Its address is `redis://host:port/store`. */
 
+import { randomUUID } from "node:crypto";
 import {
   BackendError,
   type BackendPlugin,
   createBackend,
   type Driver,
   type Expected,
+  type LogHead,
   type LogRecord,
   type ResourceRef,
   type TcpEndpoint,
@@ -21,22 +23,31 @@ export interface RedisClient {
   close(): void;
 }
 
-type Keys = readonly [entries: string, log: string, position: string];
-type StreamRecord = [id: Buffer, change: [key: Buffer, value: Buffer]];
+type Keys = readonly [entries: string, log: string, head: string];
+type StreamRecord = [
+  id: Buffer,
+  fields: [key: Buffer, value: Buffer, id: Buffer, previousId: Buffer],
+];
 
 /** Compares, writes and logs in one atomic step. An empty value removes the entry. */
 const writeScript = `
-  local key, expected, value = unpack(ARGV)
+  local key, expected, value, commitId = unpack(ARGV)
   local old = redis.call("HGET", KEYS[1], key)
   local found = old and string.match(old, "^[^\\n]*") or "absent"
   if expected ~= "" and expected ~= found then return {} end
   if value == "" then redis.call("HDEL", KEYS[1], key) else redis.call("HSET", KEYS[1], key, value) end
-  local position = redis.call("INCR", KEYS[3])
-  redis.call("XADD", KEYS[2], "MAXLEN", "~", 1000, position .. "-0", key, value)
-  return {position, old and 1 or 0}`;
+  local previousId = redis.call("HGET", KEYS[3], "commitId")
+  local position = redis.call("HINCRBY", KEYS[3], "position", 1)
+  redis.call("HSET", KEYS[3], "commitId", commitId)
+  redis.call("XADD", KEYS[2], "MAXLEN", "~", 1000, position .. "-0", key, value, commitId, previousId)
+  return {position, old and 1 or 0, previousId}`;
 
 /** In a script, a hash is a flat list in every version of the protocol. */
-const loadScript = `return {redis.call("GET", KEYS[3]), redis.call("HGETALL", KEYS[1])}`;
+const loadScript = `
+  if ARGV[1] ~= "" and redis.call("EXISTS", KEYS[3]) == 0 then
+    redis.call("HSET", KEYS[3], "position", 0, "commitId", ARGV[1])
+  end
+  return {redis.call("HMGET", KEYS[3], "position", "commitId"), redis.call("HGETALL", KEYS[1])}`;
 
 const copyScript = `for i = 1, 3 do redis.call("COPY", KEYS[i], KEYS[i + 3], "REPLACE") end`;
 
@@ -85,29 +96,30 @@ function driverOf(client: RedisClient, keys: Keys, create: boolean): Driver {
   const [, log, head] = keys;
   const send: RedisClient["send"] = (...command) => client.send(...command).catch(rethrow);
   async function write(ref: ResourceRef, expected: Expected, value: Buffer | ""): Promise<Written> {
-    const reply = await send("EVAL", writeScript, "3", ...keys, keyOf(ref), expected ?? "", value);
-    const [position, existed] = reply as number[];
+    const commitId = randomUUID();
+    const args = [keyOf(ref), expected ?? "", value, commitId];
+    const reply = await send("EVAL", writeScript, "3", ...keys, ...args);
+    const [position, existed, previousId] = reply as [number?, number?, Buffer?];
     if (position === undefined) throw new BackendError("conflict", "revision mismatch");
-    return { position: BigInt(position), replaced: existed === 1 };
+    const previousCommitId = String(previousId);
+    return { position: BigInt(position), replaced: existed === 1, commitId, previousCommitId };
   }
   return withPolling(
     {
       async load() {
-        if (create) await send("SETNX", head, "0");
-        const reply = await send("EVAL", loadScript, "3", ...keys);
-        const [position, fields] = reply as [Buffer | null, Buffer[]];
-        if (!position) throw new BackendError("not_found", "the store does not exist");
+        const reply = await send("EVAL", loadScript, "3", ...keys, create ? randomUUID() : "");
+        const [last, fields] = reply as [unknown, Buffer[]];
         const entries = fields.flatMap((value, index) =>
           index % 2 === 0 ? [] : [entryOf(String(fields[index - 1]), value)],
         );
-        return { position: BigInt(String(position)), entries };
+        return { ...headOf(last), entries };
       },
       put: (entry, expected) => write(entry.ref, expected, valueOf(entry)),
       remove: (ref, expected) => write(ref, expected, ""),
       close: async () => client.close(),
     },
     {
-      latest: async () => BigInt(((await send("GET", head)) as Buffer | null)?.toString() ?? 0),
+      latest: async () => headOf(await send("HMGET", head, "position", "commitId")),
       async readAfter(position) {
         const records = await send("XRANGE", log, `${position + 1n}`, "+", "COUNT", "100");
         return (records as StreamRecord[]).map(recordOf);
@@ -116,11 +128,23 @@ function driverOf(client: RedisClient, keys: Keys, create: boolean): Driver {
   );
 }
 
-function recordOf([id, [key, value]]: StreamRecord): LogRecord {
-  const position = BigInt(Number.parseInt(String(id), 10));
-  if (value.length === 0)
-    return { position, changes: [{ type: "remove", ref: refOf(String(key)) }] };
-  return { position, changes: [{ type: "put", entry: entryOf(String(key), value) }] };
+function headOf(reply: unknown): LogHead {
+  const [position, commitId] = reply as (Buffer | null)[];
+  if (!position) throw new BackendError("not_found", "the store does not exist");
+  return { position: BigInt(String(position)), commitId: String(commitId) };
+}
+
+function recordOf([id, [key, value, commitId, previousId]]: StreamRecord): LogRecord {
+  return {
+    position: BigInt(Number.parseInt(String(id), 10)),
+    commitId: String(commitId),
+    previousCommitId: String(previousId),
+    changes: [
+      value.length === 0
+        ? { type: "remove", ref: refOf(String(key)) }
+        : { type: "put", entry: entryOf(String(key), value) },
+    ],
+  };
 }
 
 function serverOf(address: string): TcpEndpoint {
@@ -130,7 +154,7 @@ function serverOf(address: string): TcpEndpoint {
 
 function keysOf(address: string): Keys {
   const store = new URL(address).pathname;
-  return [`${store}:entries`, `${store}:log`, `${store}:position`];
+  return [`${store}:entries`, `${store}:log`, `${store}:head`];
 }
 
 function rethrow(cause: unknown): never {
