@@ -57,7 +57,7 @@ export { outsideMutants } from "./outside/index.ts";
 export { soundSubjects } from "./subjects/correct-subjects.ts";
 // The build puts all mutants into this file, so it is the `module` of those on real files.
 // oxlint-disable-next-line import/no-default-export
-export { default } from "./subjects/log-file.ts";
+export { childSubject as default } from "./subjects/child-subject.ts";
 
 /** All mutants. Any release may add, change or remove some. */
 export const mutants: readonly Mutant[] = [

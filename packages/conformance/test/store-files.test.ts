@@ -24,7 +24,8 @@ afterEach(() => void vi.unstubAllEnvs());
 
 test("the mutants' log passes without a bug, although it drops a torn end", async () => {
   const correct = logFile("none")(() => {});
-  expect(await resultsOf(both, correct, false)).toEqual(["passed", "passed"]);
+  const all = selectRequirements(requirements, { filter: "DUR-026,DUR-027,DUR-028" });
+  expect(await resultsOf(all, correct, false)).toEqual(["passed", "passed", "passed"]);
 });
 
 test.each(["crashes", "hangs", "moves it aside"])(

@@ -2,12 +2,14 @@
 
 import type { Mutant } from "../mutant.ts";
 import { logFile } from "../subjects/log-file.ts";
+import { lockingLate } from "../subjects/shared-file.ts";
 
 export const fileMutants: readonly Mutant[] = [
   {
     id: "file-rewrites-in-place-on-open",
     title: "compacts its file in place when it opens",
     breaks: ["DUR-026"],
+    mayFail: ["DUR-028"],
     says: /killed while the store opened, just after \S+ shrank from \d+ to 0 bytes: the store lacks/,
     make: logFile("rewrites-in-place-on-open"),
   },
@@ -67,5 +69,26 @@ export const fileMutants: readonly Mutant[] = [
     breaks: ["DUR-027"],
     says: /data.log was made unreadable .* had 0 of/,
     make: logFile("ignores-read-error"),
+  },
+  {
+    id: "file-ignores-short-append",
+    title: "acknowledges an append of which the disk took only a part",
+    breaks: ["DUR-028"],
+    says: /as on a full disk: kept-3 does not have its last acknowledged body/,
+    make: logFile("ignores-short-append"),
+  },
+  {
+    id: "file-ignores-short-copy",
+    title: "renames a copy into place of which the disk took only a part",
+    breaks: ["DUR-028"],
+    says: /as on a full disk: the store lacks/,
+    make: logFile("ignores-short-copy"),
+  },
+  {
+    id: "file-locks-late",
+    title: "asks for its write lock only after a transaction's first read",
+    breaks: ["CONC-018"],
+    says: /apply .* rejected with .*database is locked/,
+    make: lockingLate,
   },
 ];

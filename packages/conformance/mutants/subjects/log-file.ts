@@ -21,6 +21,8 @@ export type LogBug =
   | `rewrites-in-place-on-${Occasion}`
   | "removes-before-rename"
   | "appends-to-torn-line"
+  | "ignores-short-append"
+  | "ignores-short-copy"
   | "ignores-parse-error"
   | "ignores-read-error";
 
@@ -73,12 +75,15 @@ export async function openLog(directory: string, bug: LogBug): Promise<StoreBack
     const text = [...live.values()].map((line) => `${JSON.stringify(line)}\n`).join("");
     appended = 0;
     if (bug === `rewrites-in-place-on-${occasion}`) return fs.writeFileSync(path, text);
-    fs.writeFileSync(`${path}.new`, text);
+    if (bug === "ignores-short-copy") writeOnce(`${path}.new`, "w", text);
+    else fs.writeFileSync(`${path}.new`, text);
     if (bug === "removes-before-rename") fs.rmSync(path, { force: true });
     fs.renameSync(`${path}.new`, path);
   };
   const append = async (line: Line): Promise<void> => {
-    fs.appendFileSync(path, `${JSON.stringify(line)}\n`);
+    const text = `${JSON.stringify(line)}\n`;
+    if (bug === "ignores-short-append") writeOnce(path, "a", text);
+    else fs.appendFileSync(path, text);
     remember(line);
     if (++appended > live.size) compact("write");
     clearTimeout(idleTimer);
@@ -111,6 +116,16 @@ export async function openLog(directory: string, bug: LogBug): Promise<StoreBack
     name: "log-file",
     capabilities: { durability: "process", sharing: "exclusive" },
   });
+}
+
+/** One system call, which may take only some of the bytes. */
+function writeOnce(path: string, flags: string, text: string): void {
+  const descriptor = fs.openSync(path, flags);
+  try {
+    fs.writeSync(descriptor, text);
+  } finally {
+    fs.closeSync(descriptor);
+  }
 }
 
 function readLines(path: string, bug: LogBug): readonly Line[] {

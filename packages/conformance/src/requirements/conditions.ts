@@ -3,6 +3,7 @@
 import type { Capabilities, ResourceFormat } from "@engenho/sdk";
 import { Fixtures } from "../checks/fixtures/fixtures.ts";
 import { restores, snapshots } from "../checks/fixtures/snapshot-capabilities.ts";
+import { sourceOf } from "../subject/subject-source.ts";
 import { allOf, anyOf, type Condition, condition } from "./applicability.ts";
 
 /** The capability has this value. */
@@ -32,6 +33,12 @@ export function hasHook(
 ): Condition {
   return condition(`the subject has \`${hook}\``, (_, subject) => subject[hook] !== undefined);
 }
+
+/** A child process can load the subject. */
+export const hasSource: Condition = condition(
+  "the command runs the subject or it has `module`",
+  (_, subject) => sourceOf(subject) !== undefined,
+);
 
 /** The suite can break the connections of a handle. */
 export const canDisconnect: Condition = condition(

@@ -1,6 +1,7 @@
 /** Every requirement of contract 1. */
 
 import { concurrencyHistoryRequirements } from "./concurrency/histories.ts";
+import { processRequirements } from "./concurrency/processes.ts";
 import { concurrencyStressRequirements } from "./concurrency/stress.ts";
 import { abortRequirements } from "./core/abort.ts";
 import { applyRequirements } from "./core/apply.ts";
@@ -70,6 +71,7 @@ export const requirements: readonly Requirement[] = [
   ...snapshotEncodingRequirements,
   ...snapshotRejectionRequirements,
   ...concurrencyHistoryRequirements,
+  ...processRequirements,
   ...durabilityKilledRequirements,
   ...durabilitySequenceRequirements,
   ...fileRequirements,

@@ -18,6 +18,8 @@ export interface Store extends Required<Instance>, ChildStarter {
   replaceFiles(image: Image, description: string): Promise<void>;
   /** Closes the handle, and lets another process use the store until the action ends. */
   inChildProcess<T>(action: (child: StoreProcess) => Promise<T>): Promise<T>;
+  /** Closes the handle, and returns the directory with which any running child opens the store. */
+  lendToChildren(): Promise<string>;
 }
 
 export interface Context extends Required<CheckContext> {

@@ -121,7 +121,7 @@ export class OpenStores {
   /** Returns a store that has no handle yet, so that a check can disturb its creation. */
   async prepareRelayed(): Promise<Store> {
     const { endpoint } = this.#subject;
-    if (endpoint === undefined) throw new SkipSignal("the subject has no endpoint");
+    if (endpoint === undefined) return await this.#openInstance({ hook: "open" });
     return await this.#openInstance({ hook: "open", relay: await this.#startRelay(endpoint) });
   }
 

@@ -223,6 +223,12 @@ export class StoreInstance implements Store {
     });
   }
 
+  async lendToChildren(): Promise<string> {
+    await this.#closeOnce();
+    this.#history.hook("useInChildProcess", [], () => {});
+    return this.#context.directory;
+  }
+
   async fail(): Promise<void> {
     const { subject } = this.#owner;
     if (subject.fail === undefined) throw new SkipSignal("the subject has no fail()");
@@ -341,8 +347,8 @@ export class StoreInstance implements Store {
 
   /** Further calls of `close` would only fill the trace. */
   async #closeOnce(): Promise<void> {
-    if (this.#closed !== this.backend) await this.backend.close();
-    this.#closed = this.backend;
+    if (this.#closed !== this.#backend) await this.#backend?.close();
+    this.#closed = this.#backend;
   }
 
   async #closeHandles(): Promise<void> {

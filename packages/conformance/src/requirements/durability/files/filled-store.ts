@@ -1,11 +1,13 @@
 /** Fills a store for the tests of its files, and makes sure that its data is in those files. */
 
 import fc from "fast-check";
-import { assertResolves, violate } from "../../../checks/assertions.ts";
+import { assertResolves, fail, violate } from "../../../checks/assertions.ts";
 import { leastBodyBytes } from "../../../checks/fixtures/fixtures.ts";
 import { isQuick } from "../../../stores/check-settings.ts";
 import type { Context, Store } from "../../../stores/context.ts";
 import { bytesIn, type Image, listFiles, readImage } from "../../../stores/files/image.ts";
+import { backendErrorIn } from "../../../stores/history/fault-judge.ts";
+import { errorLine } from "../../../subject/error-line.ts";
 import { perform, type State, stateOf } from "../store-state.ts";
 
 /** A closed store, its resources, and its files. */
@@ -78,6 +80,26 @@ async function followsItsFiles({ store, state, image }: FilledStore): Promise<bo
   } catch {
     // The files disagree with something that the store keeps elsewhere.
     return false;
+  }
+}
+
+/**
+ * Opens the store as a child process has left it.
+ *
+ * @param when What happened to that process, for the message of a failure.
+ */
+export async function stateAfterChild(
+  context: Context,
+  store: Store,
+  when: string,
+): Promise<State> {
+  try {
+    return await stateOf(await store.reopen(), "after that");
+  } catch (error) {
+    // A lock loses no data.
+    if (backendErrorIn(error)?.code === "locked")
+      context.notApplicable("the lock of a killed process blocks the store, which DUR-002 tests");
+    return fail(`${when}: the store can no longer be read: ${errorLine(error)}`, error);
   }
 }
 

@@ -2,21 +2,18 @@
 
 import { withOwnStores } from "../../../stores/context.ts";
 import { hasProcessGroups } from "../../../subject/program/process-signals.ts";
-import { sourceOf } from "../../../subject/subject-source.ts";
 import { allOf, condition } from "../../applicability.ts";
 import { durabilityMust } from "../../chapters.ts";
-import { hasHook } from "../../conditions.ts";
+import { hasHook, hasSource } from "../../conditions.ts";
 import type { Requirement } from "../../requirement.ts";
 import { damageIsNotMadeWorse } from "./damaged-files.ts";
+import { fullDiskLosesNothing } from "./full-disk.ts";
 import { killsLoseNothing } from "./kills.ts";
 
 const mayHaveFiles = allOf(
   hasHook("reopen"),
   condition("the subject has no `endpoint`", (_, { endpoint }) => endpoint === undefined),
-  condition(
-    "the command runs the subject or it has `module`",
-    (_, subject) => sourceOf(subject) !== undefined,
-  ),
+  hasSource,
   condition("the platform is not Windows", () => hasProcessGroups),
 );
 
@@ -42,5 +39,16 @@ export const fileRequirements: readonly Requirement[] = [
     reliesOn: ["CORE-100"],
     appliesTo: mayHaveFiles,
     check: withOwnStores(damageIsNotMadeWorse),
+  }),
+  durabilityMust({
+    id: "DUR-028",
+    title:
+      "After the disk has refused writes or cut them short, a store opens with every acknowledged write. A write that failed has happened completely or not at all.",
+    why: "Disks and quotas fill up. A store that takes a short write for a whole one replaces good data with half a file.",
+    fix: "Let every error of a write reach the caller. `write` may take fewer bytes than it was given, so use `writeFile`, or `replaceFile` from `@engenho/sdk/files`. Rename a file into place only when it is complete, and cut a failed append off again.",
+    cost: "slow",
+    reliesOn: ["CORE-100", "DUR-001", "DUR-026"],
+    appliesTo: mayHaveFiles,
+    check: withOwnStores(fullDiskLosesNothing),
   }),
 ];

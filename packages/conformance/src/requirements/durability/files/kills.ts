@@ -2,15 +2,20 @@
 
 import { fail } from "../../../checks/assertions.ts";
 import { isQuick } from "../../../stores/check-settings.ts";
-import type { Context, Store } from "../../../stores/context.ts";
+import type { Context } from "../../../stores/context.ts";
 import type { KillImage, Lifecycle } from "../../../stores/files/messages.ts";
-import { backendErrorIn } from "../../../stores/history/fault-judge.ts";
 import { ExcusedTimeout } from "../../../stores/skip-signal.ts";
 import { recoveryTimeoutMs } from "../../../stores/timing/result-timeout.ts";
-import { errorLine } from "../../../subject/error-line.ts";
 import { callOf, type OwnWrite } from "../killed.ts";
-import { afterWrite, nameOf, type State, stateOf } from "../store-state.ts";
-import { type FilledStore, fillStore, longValue, lossIn, withoutMark } from "./filled-store.ts";
+import { afterWrite, nameOf, type State } from "../store-state.ts";
+import {
+  type FilledStore,
+  fillStore,
+  longValue,
+  lossIn,
+  stateAfterChild,
+  withoutMark,
+} from "./filled-store.ts";
 
 export async function killsLoseNothing(context: Context): Promise<void> {
   const filled = await fillStore(context);
@@ -61,9 +66,7 @@ async function checkLifecycle(
     const { phase, acknowledged } = kill;
     const when = withoutMark(store, describeKill(kill, plan));
     await store.replaceFiles(kill.image, "as the kill left them");
-    const found = await stateAfterKill(store, when);
-    if (found === undefined)
-      context.notApplicable("the lock of a killed process blocks the store, which DUR-002 tests");
+    const found = await stateAfterChild(context, store, when);
     const loss = lossIn(found, stateAfter(acknowledged));
     const hasNextWrite =
       phase === "write" && lossIn(found, stateAfter(acknowledged + 1)) === undefined;
@@ -77,16 +80,6 @@ async function checkLifecycle(
   if (writes.length > 0 && images.length === 0)
     context.notApplicable("writes change no name, size or time of the store's files");
   return crashed;
-}
-
-/** Undefined if the store is locked, which loses no data. */
-async function stateAfterKill(store: Store, when: string): Promise<State | undefined> {
-  try {
-    return await stateOf(await store.reopen(), "after the kill");
-  } catch (error) {
-    if (backendErrorIn(error)?.code === "locked") return undefined;
-    return fail(`${when}: the store can no longer be read: ${errorLine(error)}`, error);
-  }
 }
 
 function describeKill(

@@ -1,0 +1,66 @@
+/** Writes to a store in a process whose files cannot grow beyond a limit, as on a full disk. */
+
+import type { Child } from "../children/start-child.ts";
+import type { Store } from "../context.ts";
+import type { ScriptCall } from "../kill/script.ts";
+import { isSkip } from "../skip-signal.ts";
+import { resultTimeoutMs } from "../timing/result-timeout.ts";
+
+/** Groups of concurrent calls, in order. */
+export type Waves = readonly (readonly ScriptCall[])[];
+
+/** `call` counts over all waves. The child goes on after an error. */
+export type WavesReply =
+  | { readonly type: "opened" | "done" }
+  | { readonly type: "acknowledged"; readonly call: number }
+  | { readonly type: "failed"; readonly error: string };
+
+export interface WavesResult {
+  readonly acknowledged: ReadonlySet<number>;
+  /** The first sign of the limit: an error, a crash or a hang. */
+  readonly refusal: string | undefined;
+}
+
+/** Resolves to undefined if a process cannot even load the subject under this limit. */
+export async function writeUnderLimit(
+  store: Store,
+  waves: Waves,
+  fileSizeLimit: number,
+): Promise<WavesResult | undefined> {
+  const acknowledged = new Set<number>();
+  const end = Promise.withResolvers<string | undefined>();
+  let firstError: string | undefined;
+  let timer: NodeJS.Timeout | undefined;
+  const child = await start(store, fileSizeLimit, (reply) => {
+    timer?.refresh();
+    if (reply.type === "acknowledged") acknowledged.add(reply.call);
+    else if (reply.type === "failed") firstError ??= reply.error;
+    else if (reply.type === "done") end.resolve(undefined);
+  });
+  if (child === undefined) return undefined;
+  // An engine may wait for space, or end its process. Neither breaks a promise.
+  timer = setTimeout(() => end.resolve("the process stopped answering"), resultTimeoutMs());
+  void child.ended.then(({ description }) => end.resolve(description));
+  child.send(waves);
+  const ending = await end.promise;
+  clearTimeout(timer);
+  timer = undefined;
+  await child.stop();
+  return { acknowledged, refusal: firstError ?? ending };
+}
+
+async function start(
+  store: Store,
+  fileSizeLimit: number,
+  onReply: (reply: WavesReply) => void,
+): Promise<Child<Waves> | undefined> {
+  const entry = new URL("./waves-child.ts", import.meta.url);
+  try {
+    return await store.startChild<Waves, WavesReply>(entry, { onReply, fileSizeLimit });
+  } catch (error) {
+    if (!isSkip(error)) throw error;
+    // This throws too, unless the limit was the cause.
+    await (await store.startChild(entry, { onReply })).stop();
+    return undefined;
+  }
+}
