@@ -7,6 +7,8 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { dirname, delimiter, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, inject, onTestFinished, test } from "vitest";
@@ -128,6 +130,25 @@ describe.each(versions)("in a fresh checkout, under Node $version", ({ version, 
     const { output } = await expectToRun("npm", args, checkout, there);
     expect(output).toContain(shown);
   });
+});
+
+test("pnpm installs it, and asks no registry for the kit", async () => {
+  const requests: unknown[] = [];
+  const registry = createServer((request, response) => {
+    requests.push(request.url);
+    response.writeHead(404).end();
+  }).listen(0, "127.0.0.1");
+  onTestFinished(() => void registry.close());
+  await once(registry, "listening");
+  const { port } = registry.address() as AddressInfo;
+  const clone = await mkdtemp(join(tmpdir(), "engenho-pnpm-"));
+  onTestFinished(() => rm(clone, { recursive: true }));
+  await expectToRun("git", ["clone", made, "."], clone);
+  await writeFile(join(clone, ".npmrc"), `@engenho:registry=http://127.0.0.1:${port}/\n`);
+  const pnpm = join(import.meta.dirname, "../../node_modules/.bin/pnpm");
+  await expectToRun(pnpm, ["install", "--prefer-offline"], clone);
+  await expectToRun(pnpm, ["test", "--testNamePattern", "CORE-001|DUR-002"], clone);
+  expect(requests).toEqual([]);
 });
 
 test("a second init in the same directory is refused and changes nothing", async () => {

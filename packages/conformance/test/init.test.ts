@@ -7,6 +7,7 @@ import { dirname, join, relative } from "node:path";
 import type { Driver } from "@engenho/sdk";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { kitSource } from "../src/cli/init/kit-source.ts";
+import { pnpmAdvice } from "../src/cli/init/pnpm-settings.ts";
 import { toolVersions } from "../src/cli/init/project-settings.ts";
 import { checkPackageName, pascalCase, schemeFor } from "../src/cli/init/package-name.ts";
 import { runSuite } from "../src/run/run-suite.ts";
@@ -30,6 +31,7 @@ const files = [
   "conformance.test.ts",
   "conformance.ts",
   "package.json",
+  "pnpm-workspace.yaml",
   "src/driver.ts",
   "src/index.ts",
   "src/open.ts",
@@ -66,6 +68,15 @@ describe("conformance init", () => {
     expect(index).toContain('name: "redis-streams"');
     const manifest: unknown = JSON.parse(readFileSync(join(directory, "package.json"), "utf8"));
     expect(manifest).toMatchObject({ name: "engenho-backend-redis-streams" });
+  });
+
+  test("in a pnpm workspace, prints the settings instead of starting another one", async () => {
+    writeFileSync(join(place, "pnpm-workspace.yaml"), "packages:\n  - packages/*\n");
+    const directory = join(place, "packages/mine");
+    await runHere(["init", directory]);
+    expect(filesIn(directory)).not.toContain("pnpm-workspace.yaml");
+    const advice = pnpmAdvice(directory, kitSource(directory)).join("\n");
+    expect(advice).toContain('"@engenho/sdk": "file:packages/mine/vendor/engenho-sdk-');
   });
 
   test("without --from, lists the starts", async () => {

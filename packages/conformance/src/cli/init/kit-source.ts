@@ -22,6 +22,8 @@ export interface KitSource {
   readonly dependencies: Readonly<Record<string, string>>;
   /** The tarballs that those name, by their path in the new package. */
   readonly files: ReadonlyMap<string, Uint8Array>;
+  /** The packages that no registry has, with their specifiers. */
+  readonly overrides: Readonly<Record<string, string>>;
   /** Commands to run before `npm install`. */
   readonly preparation: readonly string[];
 }
@@ -43,14 +45,15 @@ export function kitSource(directory: string, kit: string = thisKit): KitSource {
     return fromCheckout(directory, resolve(kit, "../.."));
   if (isFromRegistry(kit)) {
     const dependencies = Object.fromEntries(required.map((name) => [name, `^${kitVersion()}`]));
-    return { dependencies, files: new Map(), preparation: [] };
+    return { dependencies, files: new Map(), overrides: {}, preparation: [] };
   }
   const require = createRequire(join(kit, "package.json"));
   const files = required.map((name) => {
     const installed = dirname(require.resolve(`${name}/package.json`));
     return [vendored(name), tarballOf(installed, publishedManifest(installed))] as const;
   });
-  return { dependencies: vendoredDependencies(), files: new Map(files), preparation: [] };
+  const dependencies = vendoredDependencies();
+  return { dependencies, files: new Map(files), overrides: dependencies, preparation: [] };
 }
 
 function fromCheckout(directory: string, root: string): KitSource {
@@ -58,7 +61,7 @@ function fromCheckout(directory: string, root: string): KitSource {
   const dependencies = vendoredDependencies();
   if (required.every((name) => existsSync(packed(name)))) {
     const files = required.map((name) => [vendored(name), readFileSync(packed(name))] as const);
-    return { dependencies, files: new Map(files), preparation: [] };
+    return { dependencies, files: new Map(files), overrides: dependencies, preparation: [] };
   }
   const target = shellQuote(join(directory, vendor));
   const preparation = [
@@ -66,7 +69,7 @@ function fromCheckout(directory: string, root: string): KitSource {
     `mkdir ${target}`,
     ...required.map((name) => `cp ${shellQuote(packed(name))} ${target}`),
   ];
-  return { dependencies, files: new Map(), preparation };
+  return { dependencies, files: new Map(), overrides: dependencies, preparation };
 }
 
 function isFromRegistry(kit: string): boolean {

@@ -32,7 +32,11 @@ export function packageJson(name: string, start: Start, kit: KitSource): object 
     // Optional, because the commands supply their own copy if the project has none.
     peerDependencies: { "@engenho/sdk": "*" },
     peerDependenciesMeta: { "@engenho/sdk": { optional: true } },
-    devDependencies: { ...kit.dependencies, ...Object.fromEntries(tools) },
+    devDependencies: {
+      ...kit.dependencies,
+      ...Object.fromEntries(tools),
+      ...start.devDependencies,
+    },
     engines: { node: ">=22.19" },
   };
 }

@@ -7,6 +7,7 @@ import { errorLine } from "../../subject/error-line.ts";
 import { makeReportDirectory as makeDirectory } from "../../report/write-reports.ts";
 import type { KitSource } from "./kit-source.ts";
 import { pascalCase } from "./package-name.ts";
+import { pnpmFiles } from "./pnpm-settings.ts";
 import { packageJson, tsconfig, tsconfigBuild } from "./project-settings.ts";
 import type { Start } from "./starts.ts";
 
@@ -43,6 +44,7 @@ export async function scaffold(directory: string, project: Project): Promise<voi
     ["tsconfig.build.json", json(tsconfigBuild)],
     ...Object.entries(templates).map(([from, to]) => [to, filledIn(from, project)] as const),
     ...Object.keys(start.sources).map((path) => [path, filledIn(path, project)] as const),
+    ...pnpmFiles(directory, kit),
     ...kit.files,
   ];
   try {

@@ -8,6 +8,7 @@ export interface Start {
   /** The files that an author changes, and the job of each. */
   readonly sources: Readonly<Record<string, string>>;
   readonly dependencies?: Readonly<Record<string, string>>;
+  readonly devDependencies?: Readonly<Record<string, string>>;
   /** If it needs a server: an example of what follows the scheme in an address. */
   readonly server?: string;
 }
@@ -30,7 +31,8 @@ export const starts: readonly Start[] = [
     name: "postgres",
     purpose: "PostgreSQL, with a client library or login of your own",
     sources: { "src/plugin.ts": "the login: start here" },
-    dependencies: { "@types/pg": "^8.23.1", pg: "^8.23.1" },
+    dependencies: { pg: "^8.23.1" },
+    devDependencies: { "@types/pg": "^8.23.1" },
     server: "//user@127.0.0.1/database",
   },
   {
