@@ -45,7 +45,12 @@ export interface RequirementScope {
   ended: boolean;
 }
 
-const storage = new AsyncLocalStorage<RequirementScope | undefined>();
+type Storage = AsyncLocalStorage<RequirementScope | undefined>;
+
+/** One for the process, because a CommonJS plugin gets a second copy of this module from tsx. */
+const storage: Storage = ((globalThis as Record<symbol, Storage | undefined>)[
+  Symbol.for("engenho.conformance.requirementScope")
+] ??= new AsyncLocalStorage());
 
 /** Creates the scope for a requirement that is about to run. */
 export function createScope(

@@ -1,0 +1,183 @@
+/** How the packed suite loads plugins and subjects in projects that have habits of their own. */
+
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { afterAll, beforeAll, describe, expect, inject, onTestFinished, test } from "vitest";
+import { runOrThrow } from "../../tools/workspace/run-or-throw.ts";
+import { type CommandResult, runCommand } from "../run-command.ts";
+import { newcomersEnvironment } from "./newcomers-environment.ts";
+import { oldestNode } from "./oldest-node.ts";
+
+type Files = Readonly<Record<string, string>>;
+
+let project: string;
+let environment: NodeJS.ProcessEnv;
+let bin: string;
+
+beforeAll(async () => {
+  project = await mkdtemp(join(tmpdir(), "engenho-loading-"));
+  environment = { ...(await newcomersEnvironment()), NODE_OPTIONS: undefined };
+  bin = join(project, "node_modules/@engenho/conformance/dist/cli/bin.js");
+  await writeFile(join(project, "package.json"), '{ "private": true, "type": "module" }');
+  const tarballs = inject("packedPackages")
+    .filter(({ name }) => name === "@engenho/sdk" || name === "@engenho/conformance")
+    .map(({ tarball }) => tarball);
+  const options = ["--prefer-offline", "--no-audit", "--no-fund", "--ignore-scripts"];
+  await runOrThrow("npm", ["install", ...options, ...tarballs], project, environment);
+});
+
+afterAll(() => rm(project, { recursive: true, force: true }));
+
+/** A plugin that rewrites one file in place, so that DUR-002 passes and DUR-026 fails. */
+const plugin = `
+import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { deserialize, serialize } from "node:v8";
+import { createBackend, referenceKey } from "@engenho/sdk";
+
+function open(path: string) {
+  const bytes = existsSync(path) ? readFileSync(path) : Buffer.alloc(0);
+  const entries = bytes.length > 0 ? deserialize(bytes) : new Map();
+  const save = async () => writeFileSync(path, serialize(entries));
+  const load = () => [...entries.values()].map((e) => ({ ...e, envelope: Uint8Array.from(e.envelope) }));
+  const driver = {
+    load: async () => ({ entries: load() }),
+    put: ({ ref, envelope }) => (entries.set(referenceKey(ref), { ref, envelope }), save()),
+    remove: (ref) => (entries.delete(referenceKey(ref)), save()),
+    close: async () => {},
+  };
+  globalThis.onOpen?.();
+  return createBackend(driver, { name: "mine", capabilities: { durability: "process" } });
+}
+
+export const plugin = {
+  version: 1,
+  parse: (address: string) => ({ key: address, open: () => open(address.slice(5)) }),
+  testing: {
+    scratch: (address: string, name: string) => address + name,
+    destroy: async (address: string) => rmSync(address.slice(5), { force: true }),
+  },
+};
+`;
+
+/** Like reflect-metadata, it throws a bare TypeError if it is compiled as a standard decorator. */
+const decorated = `
+function column(target: unknown, _name: unknown) {
+  if (target === undefined) throw new TypeError();
+}
+export class Row {
+  @column key!: string;
+}
+`;
+
+const aliased = 'import "@/lib";\n';
+const paths = (target: string): object => ({ paths: { "@/*": [target] } });
+const decorators = { experimentalDecorators: true };
+const tsconfig = (compilerOptions: object): string => JSON.stringify({ compilerOptions });
+
+async function write(files: Files): Promise<string> {
+  const directory = await mkdtemp(join(project, "case-"));
+  for (const [name, text] of Object.entries(files)) {
+    await mkdir(dirname(join(directory, name)), { recursive: true });
+    await writeFile(join(directory, name), text);
+  }
+  return directory;
+}
+
+function argumentsFor(filter: string): string[] {
+  return [bin, "mine:x", "--backend", "mine=./pkg/src/plugin.ts", "--quick", "--filter", filter];
+}
+
+async function run(files: Files, filter: string, node = process.execPath): Promise<CommandResult> {
+  return await runCommand(node, argumentsFor(filter), await write(files), environment);
+}
+
+describe("from the directory above a plugin's package", () => {
+  const needsBoth = {
+    "pkg/src/plugin.ts": aliased + plugin + decorated,
+    "pkg/src/lib.ts": "export {};",
+  };
+  const own = { "pkg/tsconfig.json": tsconfig({ ...paths("./src/*"), ...decorators }) };
+  const root = { "tsconfig.json": tsconfig({ ...paths("./pkg/src/*"), ...decorators }) };
+
+  test.each([
+    ["an ES module", process.execPath, {}],
+    ["CommonJS", process.execPath, { "pkg/package.json": "{}" }],
+    ["the oldest Node", oldestNode, { "tsconfig.json": tsconfig({ strict: true }) }],
+  ])("its own tsconfig applies, also in workers and children: %s", async (_, node, files) => {
+    const directory = await write({ ...needsBoth, ...own, ...files });
+    const args = [...argumentsFor("CORE-100,DUR-002"), "--workers", "2"];
+    const { code, output } = await runCommand(node, args, directory, environment);
+    expect(code, output).toBe(0);
+  });
+
+  test.each([
+    ["lacks the aliases", tsconfig(decorators)],
+    ["lacks the decorators", tsconfig(paths("./src/*"))],
+    ["extends a missing file", '{ "extends": "./missing.json" }'],
+  ])("the working directory's applies if its own %s", async (_, text) => {
+    const files = { ...needsBoth, ...root, "pkg/tsconfig.json": text };
+    const { code, output } = await run(files, "CORE-100");
+    expect(code, output).toBe(0);
+  });
+});
+
+test.each<[string, Files, RegExp]>([
+  [
+    "an error without a message",
+    { "pkg/src/plugin.ts": decorated },
+    /failed to load: TypeError at column \(.*plugin\.ts:3/,
+  ],
+  [
+    "a sibling package's aliases",
+    {
+      "pkg/src/plugin.ts": 'import "../../sibling/index.ts";',
+      "pkg/tsconfig.json": tsconfig(decorators),
+      "sibling/index.ts": aliased,
+      "sibling/tsconfig.json": tsconfig(paths("./*")),
+    },
+    /'@\/lib'.*with \S+pkg\/tsconfig.json, and not with \S+sibling\/tsconfig.json: set TSX_TSCONFIG/,
+  ],
+  [
+    "decorators that need metadata",
+    {
+      "pkg/src/plugin.ts": 'throw new Error("the column has no type");',
+      "pkg/tsconfig.json": tsconfig({ ...decorators, emitDecoratorMetadata: true }),
+    },
+    /the column has no type; tsx ignores emitDecoratorMetadata/,
+  ],
+  [
+    "top-level await in CommonJS",
+    { "pkg/src/plugin.ts": "export default await 1;", "pkg/package.json": "{}" },
+    /Top-level await .* end the name of that file with \.mts/,
+  ],
+])("a failure to load names its reason: %s", async (_, files, reason) => {
+  const { code, output } = await run(files, "CORE-100");
+  expect(output).toMatch(reason);
+  expect(output.trimEnd()).not.toContain("\n");
+  expect(code).toBe(2);
+});
+
+test("a CommonJS plugin learns the current requirement", async () => {
+  const logging = `import { currentRequirement } from "@engenho/conformance";
+    globalThis.onOpen = () => console.log("opened for", currentRequirement());`;
+  const files = { "pkg/src/plugin.ts": logging + plugin, "pkg/package.json": "{}" };
+  expect((await run(files, "CORE-100")).output).toContain("opened for CORE-100");
+});
+
+test("under node --watch, a kill still empties a store", async () => {
+  const cwd = await write({ "pkg/src/plugin.ts": plugin });
+  const args = ["--watch", ...argumentsFor("DUR-026")];
+  const watching = spawn(process.execPath, args, { cwd, env: environment });
+  const closed = once(watching, "close");
+  onTestFinished(async () => {
+    watching.kill();
+    await closed;
+  });
+  let output = "";
+  watching.stdout.on("data", (data: Buffer) => (output += data.toString()));
+  await expect.poll(() => output, { timeout: 120_000 }).toMatch(/Waiting for file changes/);
+  expect(output).toMatch(/the process was killed .* the store lacks/);
+});
