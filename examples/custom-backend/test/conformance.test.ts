@@ -2,4 +2,4 @@ import { conformance } from "@engenho/conformance/vitest";
 import subject from "../conformance.ts";
 
 // Quick mode. Without this option, the suite also tests large stores.
-conformance(subject, { thoroughSeconds: 1 });
+conformance(subject, { strict: true, thoroughSeconds: 1 });

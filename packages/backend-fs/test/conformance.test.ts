@@ -41,7 +41,7 @@ const of = (asked: readonly RegExp[], ...profiles: readonly Profile[]): object =
 });
 
 // `npm start` already runs every requirement in quick mode. This adds large stores and other seeds.
-if (isSoak) conformance(subject, { seed, timeoutMs: 120_000, full: true });
+if (isSoak) conformance(subject, { strict: true, seed, timeoutMs: 120_000, full: true });
 // The journal changes the write path. journal-replay.test.ts crashes its recovery at every step.
 conformance(
   journalSubject,

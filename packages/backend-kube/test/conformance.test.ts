@@ -26,7 +26,7 @@ if (server !== undefined) {
   const { default: subject, kubeSubject } = await import("../conformance.ts");
   // Every call goes to real processes, which are slow on a busy machine.
   const settings = { seed: Number(process.env["SEED"]), timeoutMs: 120_000, full };
-  conformance(subject, { ...settings, thoroughSeconds: full ? undefined : 1 });
+  conformance(subject, { ...settings, strict: true, thoroughSeconds: full ? undefined : 1 });
   conformance(kubeSubject("kube-apiserver, reads from memory", { reads: "read-your-writes" }), {
     ...settings,
     thoroughSeconds: 1,

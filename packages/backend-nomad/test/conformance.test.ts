@@ -7,7 +7,7 @@ import { conformance } from "@engenho/conformance/vitest";
 import { expect, test } from "vitest";
 import { server } from "./support.ts";
 
-const settings = { seed: Number(process.env["SEED"]), timeoutMs: 120_000 };
+const settings = { strict: true, seed: Number(process.env["SEED"]), timeoutMs: 120_000 };
 const size = process.env["SOAK"] === "true" ? {} : { full: false, thoroughSeconds: 0.5 };
 
 test.skipIf(server === undefined)("the server is a real Nomad", () => {

@@ -18,6 +18,7 @@ test("etcd is available for the suite", ({ skip }) => {
 // Each call goes to real processes, which are slow on a busy machine.
 if (server !== undefined)
   conformance((await import("../conformance.ts")).default, {
+    strict: true,
     seed: Number(process.env["SEED"]),
     timeoutMs: 120_000,
     thoroughSeconds: process.env["SOAK"] === "true" ? undefined : 1,

@@ -47,5 +47,5 @@ describe.skipIf(cluster === undefined)("on a real etcd", () => {
     if (
       ["CORE-122", "EXT-014", "EXT-015", "EXT-017", "WATCH-039", "DUR-025"].includes(requirement.id)
     )
-      conformance(subject, { timeoutMs: 120_000, requirements: [requirement] });
+      conformance(subject, { strict: true, timeoutMs: 120_000, requirements: [requirement] });
 });

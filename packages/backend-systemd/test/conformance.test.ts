@@ -18,6 +18,8 @@ if (problem === undefined) {
   const { default: units, supervisedSubject: pods } = await import("../conformance.ts");
   const full = process.env["SOAK"] === "true";
   const settings = { seed: Number(process.env["SEED"]), timeoutMs: 120_000, full };
-  for (const subject of [units, pods])
-    conformance(subject, { ...settings, thoroughSeconds: full ? 10 : 0.5 });
+  const thoroughSeconds = full ? 10 : 0.5;
+  conformance(units, { ...settings, strict: true, thoroughSeconds });
+  // This subject is no module's default export, which `strict` demands for the kill tests.
+  conformance(pods, { ...settings, thoroughSeconds });
 }

@@ -12,10 +12,10 @@ import { commandWithHabit } from "./support/with-habit.ts";
 const otherStore = /^a child process has another store: .*; each import .* environment variable$/;
 
 test.each([
-  ["new directory on import", "module", "DUR-001,DUR-002,DUR-026,DUR-027", otherStore],
+  ["new directory on import", "module", "DUR-002,DUR-027", otherStore],
   ["wipes on import", "module", "DUR-001", otherStore],
   ["scratch of each process", "address", "DUR-001", /testing\.scratch\(\) returns another address/],
-  ["throws in a child", "module", "DUR-002,DUR-026", /no test runner here; .* without vitest/],
+  ["throws in a child", "module", "DUR-002", /no test runner here; .* without vitest/],
   ["exits in a child", "module", "DUR-026", /cannot import the subject: the process ended \(3\)/],
   ["waits in a child", "module", "DUR-002", /cannot import the subject: the process ended/],
 ] as const)("a subject with the habit '%s' is inconclusive", async (habit, target, ids, why) => {

@@ -1,6 +1,6 @@
 /** Which scratch stores a run leaves, and which a later run removes. */
 
-import type { ChildProcess } from "node:child_process";
+import { type ChildProcess, execFile } from "node:child_process";
 import {
   appendFileSync,
   existsSync,
@@ -19,6 +19,7 @@ import { resolveSettings } from "../src/stores/check-settings.ts";
 import { OpenStores } from "../src/stores/open-stores.ts";
 import { fakeSubject } from "./support/fake-backend.ts";
 import { runCommand } from "./support/run-command.ts";
+import { runVitest } from "./support/run-vitest.ts";
 
 const subject = "test/fixtures/stores-on-server.ts";
 const passing = [subject, "--filter", "CORE-072"];
@@ -29,6 +30,7 @@ function setUp() {
   const server = join(root, "server");
   mkdirSync(server);
   return {
+    root,
     server,
     environment: { SERVER: server, TMPDIR: root, XDG_CACHE_HOME: root },
     notes: () => globSync(join(root, "**/*.jsonl")),
@@ -78,6 +80,47 @@ test("a run removes the stores of a killed run, and no others", async () => {
   expect(refused.status).toBe(2);
   expect((await runCommand(passing, environment)).stdout).toContain("removed 1 leftover");
   expect([readdirSync(server), notes()]).toEqual([["conformance-of-another-user"], []]);
+});
+
+type Start = (
+  filter: string,
+  environment: Record<string, string>,
+  onStart?: (child: ChildProcess) => void,
+) => Promise<unknown>;
+
+const frontEnds: Readonly<Record<string, Start>> = {
+  // With threads, the process that is started is the one that has the stores.
+  vitest: (FILTER, environment, onStart) =>
+    runVitest(["server.ts", "--pool=threads"], { ...environment, FILTER }, onStart),
+  runSuite: (filter, environment, onStart) =>
+    new Promise((resolve) => {
+      const args = ["fixtures/run-suite.ts", "./stores-on-server.ts", filter];
+      const options = { cwd: import.meta.dirname, env: { ...process.env, ...environment } };
+      const child = execFile(process.execPath, args, options, resolve);
+      onStart?.(child);
+    }),
+};
+
+test.each(Object.entries(frontEnds))("%s removes what its killed run left", async (_, start) => {
+  const { root, server, environment, notes } = setUp();
+  const hanging = Promise.withResolvers<ChildProcess>();
+  const killed = start("CORE-083", { ...environment, HANGS: "yes" }, (child) => {
+    onTestFinished(() => void child.kill("SIGKILL"));
+    child.stderr?.on("data", (text: string) => {
+      if (text.includes("hanging")) hanging.resolve(child);
+    });
+  });
+  const child = await hanging.promise;
+  // A stopped process is alive, and cannot time out.
+  child.kill("SIGSTOP");
+  await start("CORE-072", environment);
+  expect(readdirSync(server)).toHaveLength(1);
+
+  child.kill("SIGKILL");
+  await killed;
+  await start("CORE-072", environment);
+  const directories = globSync(join(root, "conformance-*"));
+  expect([readdirSync(server), directories, notes()]).toEqual([[], [], []]);
 });
 
 test("a check that goes on after its timeout cannot discard a kept store", async () => {

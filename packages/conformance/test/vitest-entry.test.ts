@@ -1,68 +1,21 @@
-import { execFile } from "node:child_process";
-import { mkdtemp, readFile, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { conformance } from "../src/vitest/index.ts";
 import { fakeSubject } from "./support/fake-backend.ts";
-
-/** What this test reads of vitest's JSON report. */
-interface VitestReport {
-  readonly testResults: readonly {
-    readonly assertionResults: readonly {
-      readonly ancestorTitles: readonly string[];
-      readonly title: string;
-      readonly status: string;
-      readonly failureMessages: readonly string[];
-    }[];
-  }[];
-}
-
-const packageDirectory = fileURLToPath(new URL("..", import.meta.url));
-const vitest = join(
-  dirname(fileURLToPath(import.meta.resolve("vitest/package.json"))),
-  "vitest.mjs",
-);
-
-/** Runs vitest over the fixture; resolves to what it prints. */
-function runVitest(reportPath: string): Promise<string> {
-  const args = [
-    vitest,
-    "run",
-    "--root",
-    packageDirectory,
-    "--config",
-    "test/fixtures/vitest-entry/vitest.config.ts",
-    "--reporter=verbose",
-    "--reporter=json",
-    `--outputFile.json=${reportPath}`,
-  ];
-  const env = { ...process.env, NO_COLOR: "1" };
-  return new Promise((resolve) => {
-    // The run is meant to fail. The tests below inspect its output.
-    execFile(process.execPath, args, { env }, (_error, stdout, stderr) => resolve(stdout + stderr));
-  });
-}
+import { runVitest, type TestResult } from "./support/run-vitest.ts";
 
 describe("the suite under vitest", () => {
   let output = "";
-  let results: VitestReport["testResults"][number]["assertionResults"] = [];
+  let results: readonly TestResult[] = [];
   const resultOf = (id: string) => results.find(({ title }) => title.split(" ")[0] === id);
 
   beforeAll(async () => {
-    const directory = await mkdtemp(join(tmpdir(), "vitest-entry-"));
-    const path = join(directory, "report.json");
-    output = await runVitest(path);
-    const report = JSON.parse(await readFile(path, "utf8")) as VitestReport;
-    await rm(directory, { recursive: true });
-    results = report.testResults.flatMap(({ assertionResults }) => assertionResults);
+    ({ output, results } = await runVitest(["suite.ts"]));
   });
 
   test("has one test for each requirement that applies, by profile", () => {
-    const names = results.map(({ ancestorTitles, title }) =>
-      [...ancestorTitles, title].join(" > "),
-    );
+    const names = results
+      .filter(({ title }) => !/^[SU]-/.test(title))
+      .map(({ ancestorTitles, title }) => [...ancestorTitles, title].join(" > "));
     expect(names.toSorted()).toEqual([
       ...["T-1", "T-10", "T-2", "T-4", "T-5", "T-6", "T-7"].map(
         (id) => `fake > core > ${id} MUST title of ${id}`,
@@ -84,6 +37,13 @@ describe("the suite under vitest", () => {
     ["T-10", "skipped"],
     ["T-11", "skipped"],
     ["knownFailures", "failed"],
+    ["S-1", "failed"],
+    ["S-2", "failed"],
+    ["S-3", "skipped"],
+    ["S-4", "skipped"],
+    ["S-5", "skipped"],
+    ["U-2", "skipped"],
+    ["U-3", "passed"],
   ])("%s is %s", (id, status) => {
     expect(resultOf(id)?.status).toBe(status);
   });
@@ -96,6 +56,16 @@ describe("the suite under vitest", () => {
     ["knownFailures", "knownFailures lists T-9, which is not a requirement: remove it"],
   ])("%s says: %s", (id, message) => {
     expect(resultOf(id)?.failureMessages.join("\n")).toContain(message);
+  });
+
+  test("without strict, lists what was required and not tested", () => {
+    expect(output).toContain("for fake, although required:\n  T-3: cannot be seen from here\nTo");
+    expect(output).not.toContain("Not tested for strict");
+  });
+
+  test("says that the first store is opened before beforeAll, but not in a skipped block", () => {
+    expect(output).toMatch(/too early: open\(\) failed: no server; .* before any beforeAll/);
+    expect(output).not.toContain("opening a skipped block");
   });
 
   test("gives skips their reasons, and leaves nothing for vitest to find unhandled", () => {

@@ -13,6 +13,7 @@ const seed = Number(process.env["SEED"]);
 const full = process.env["SOAK"] === "true";
 
 conformance(defineSubject({ name: "scattered in memory", open: () => scatterInMemory(3) }), {
+  strict: true,
   seed,
   full,
   thoroughSeconds: full ? undefined : 1,
@@ -29,6 +30,7 @@ conformance(
       }),
   }),
   {
+    strict: true,
     seed,
     full,
     thoroughSeconds: full ? undefined : 1,

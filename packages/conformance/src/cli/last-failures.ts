@@ -1,10 +1,9 @@
 /** Remembers each subject's failures between runs, for `--failed`. */
 
-import { createHash } from "node:crypto";
-import { existsSync, readFileSync, rmSync } from "node:fs";
-import { homedir } from "node:os";
-import { dirname, join, resolve } from "node:path";
-import type { Report, SubjectReport } from "../verdict/report.ts";
+import { readFileSync, rmSync } from "node:fs";
+import { dirname } from "node:path";
+import { cachePathOf, type Label } from "../run/cache-path.ts";
+import type { Report } from "../verdict/report.ts";
 import { makeReportDirectory, replaceFile } from "../report/write-reports.ts";
 
 /** The failed or inconclusive requirements of one subject, and the settings that found them. */
@@ -16,10 +15,8 @@ export interface LastFailures {
   readonly quick?: boolean | undefined;
 }
 
-type Target = Pick<SubjectReport, "module" | "address" | "program">;
-
 /** Returns undefined if nothing is recorded, or the record cannot be read. */
-export function readLastFailures(target: Target): LastFailures | undefined {
+export function readLastFailures(target: Label): LastFailures | undefined {
   try {
     const record = JSON.parse(readFileSync(fileOf(target), "utf8")) as LastFailures;
     return Array.isArray(record.ids) && Number.isSafeInteger(record.seed) ? record : undefined;
@@ -59,22 +56,6 @@ export async function recordFailures(report: Report): Promise<void> {
   }
 }
 
-function fileOf(target: Target): string {
+function fileOf(target: Label): string {
   return `${cachePathOf(target)}.json`;
-}
-
-/** What the paths of a target's files in the cache start with. */
-export function cachePathOf({ module, address, program }: Target): string {
-  // An address may be a relative path, so the working directory is part of its identity.
-  const identity =
-    module === undefined ? `${process.cwd()} ${address ?? program?.join(" ")}` : resolve(module);
-  const name = createHash("sha256").update(identity).digest("hex").slice(0, 16);
-  return join(cacheDirectory(), "engenho-conformance", name);
-}
-
-/** `XDG_CACHE_HOME` if it is set, else the project's `node_modules/.cache`, else `~/.cache`. */
-function cacheDirectory(): string {
-  const configured = process.env["XDG_CACHE_HOME"];
-  if (configured) return configured;
-  return existsSync("node_modules") ? resolve("node_modules/.cache") : join(homedir(), ".cache");
 }

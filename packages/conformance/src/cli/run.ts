@@ -11,6 +11,7 @@ import { requirements } from "../requirements/index.ts";
 import { concurrencyFor } from "../run/admission.ts";
 import { inProcessExecutor } from "../run/executor.ts";
 import { kitVersion } from "../run/kit-version.ts";
+import { withStoreNotes } from "../run/leftovers.ts";
 import { type RunOptions, runSuiteOn } from "../run/run-suite.ts";
 import { selectRequirements } from "../run/select-requirements.ts";
 import { WorkerPool } from "../run/workers/worker-pool.ts";
@@ -23,7 +24,7 @@ import { judgeRun } from "../verdict/verdict.ts";
 import { commandAsRun } from "./command-as-run.ts";
 import { interruptible } from "./interruption.ts";
 import { readLastFailures, recordFailures } from "./last-failures.ts";
-import { removeKept, withStoreNotes } from "./leftovers.ts";
+import { noteTarget, removeKept } from "./leftovers.ts";
 import { type Arguments, workerCount } from "./parse-arguments.ts";
 import { createProgress, type Progress, type Replay } from "./progress.ts";
 import { withReportErrors } from "./report-errors.ts";
@@ -60,7 +61,9 @@ export async function run(parsed: Arguments, terminal: Terminal): Promise<ExitSt
 
   return await interruptible(async (signal) => {
     const workers = workersFor(parsed, options, targets);
-    const results = await withStoreNotes(targets, terminal, (noteDirectories) =>
+    const noted = await Promise.all(targets.map(noteTarget));
+    const print = (line: string): void => terminal.line(line);
+    const results = await withStoreNotes(noted, print, (noteDirectories) =>
       runTargets(targets, workers, { ...resolved, keep: parsed.keep, noteDirectories }, progress, {
         ...options,
         signal,

@@ -2,7 +2,7 @@
 
 import { decodeEnvelope, decodeSnapshot, encodeSnapshot, type SnapshotEntry } from "@engenho/sdk";
 import { CannotRunError } from "../subject/cannot-run-error.ts";
-import { refuseSameNames } from "../subject/refuse-same-names.ts";
+import { noteSubject, printToStderr, withStoreNotes } from "../run/leftovers.ts";
 import {
   type CheckOptions,
   type CheckSettings,
@@ -48,10 +48,20 @@ export async function runInterop(
   subjects: readonly Subject[],
   options: InteropOptions = {},
 ): Promise<InteropReport> {
-  const date = new Date().toISOString();
   const settings = resolveSettings(options);
+  const noted = await Promise.all(subjects.map((subject) => noteSubject(subject)));
+  return await withStoreNotes(noted, printToStderr, (noteDirectories) =>
+    computeMatrix(subjects, { ...settings, noteDirectories }, options),
+  );
+}
+
+async function computeMatrix(
+  subjects: readonly Subject[],
+  settings: CheckSettings,
+  options: InteropOptions,
+): Promise<InteropReport> {
+  const date = new Date().toISOString();
   const names = subjects.map(({ name }) => name);
-  refuseSameNames(subjects);
   if (names.includes(rust))
     throw new CannotRunError(`no subject may be called ${rust}: give it another name`);
   const errors: string[] = [];

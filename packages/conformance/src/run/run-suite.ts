@@ -13,6 +13,7 @@ import { describeRequirement } from "./describe-requirement.ts";
 import { currentEnvironment } from "./environment.ts";
 import { type Executor, inProcessExecutor } from "./executor.ts";
 import { kitVersion } from "./kit-version.ts";
+import { noteSubject, printToStderr, withStoreNotes } from "./leftovers.ts";
 import { type PreparedSubject, prepareSubject } from "./prepare/prepare-subject.ts";
 import type { LoopOptions } from "./run-loop.ts";
 import { applicable, type RunEvent, runSubject } from "./run-subject.ts";
@@ -38,7 +39,8 @@ export interface RunOptions extends Selection, CheckOptions {
 
 /**
  * Checks each subject against the selected requirements that apply to it. Failures go into the
- * report. Rejects with a CannotRunError if a subject does not open or no requirement applies.
+ * report. Rejects with a CannotRunError if a subject does not open or no requirement applies. It
+ * also removes the scratch stores that an interrupted run has left, and says so on stderr.
  *
  * @example
  * const report = await runSuite([subject], requirements, { filter: "CORE-012", seed: 123 });
@@ -50,8 +52,12 @@ export async function runSuite(
   options: RunOptions = {},
 ): Promise<Report> {
   const concurrency = options.concurrency ?? concurrencyFor(subjects, options.maxHandles);
-  const executor = inProcessExecutor(resolveSettings(options), concurrency);
-  return await runSuiteOn(executor, subjects, suite, options);
+  const settings = resolveSettings(options);
+  const noted = await Promise.all(subjects.map((subject) => noteSubject(subject)));
+  return await withStoreNotes(noted, printToStderr, (noteDirectories) => {
+    const executor = inProcessExecutor({ ...settings, noteDirectories }, concurrency);
+    return runSuiteOn(executor, subjects, suite, options);
+  });
 }
 
 /** Like {@link runSuite}, with the checks running on the given executor. */

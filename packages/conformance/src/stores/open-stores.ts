@@ -54,6 +54,8 @@ export class OpenStores {
   readonly #calls: CallLog;
   readonly #notes: string | undefined;
   readonly #kept = new Set<string>();
+  /** The directories whose `cleanup` has run. */
+  readonly #cleaned = new Set<string>();
   readonly #directories = new Set<string>();
   readonly #opening = new Set<Promise<unknown>>();
   readonly #backends: StoreBackend[] = [];
@@ -93,7 +95,7 @@ export class OpenStores {
         if (this.#kept.has(directory)) return;
         await this.#cleanUp(directory);
         this.#directories.delete(directory);
-        await removeTemporaryDirectory(directory);
+        await this.#removeDirectory(directory);
       },
     };
   }
@@ -221,7 +223,15 @@ export class OpenStores {
 
   async #cleanUp(directory: string): Promise<void> {
     await this.#subject.cleanup?.({ directory, seed: this.#seed, step: () => {} });
-    noteStore(this.#notes, { directory, seed: this.#seed, state: "removed" });
+    this.#cleaned.add(directory);
+    noteStore(this.#notes, { directory, seed: this.#seed, state: "cleaned" });
+  }
+
+  async #removeDirectory(directory: string): Promise<void> {
+    await removeTemporaryDirectory(directory);
+    // If `cleanup` has failed, the note stays, so that the next run calls it again.
+    if (this.#cleaned.delete(directory))
+      noteStore(this.#notes, { directory, seed: this.#seed, state: "removed" });
   }
 
   /** Exempts those of these stores that still exist from removal, and returns them. */
@@ -250,7 +260,7 @@ export class OpenStores {
       this.#directories.delete(directory);
       if (this.#kept.has(directory)) continue;
       try {
-        await removeTemporaryDirectory(directory);
+        await this.#removeDirectory(directory);
       } catch (error) {
         const reason = errorLine(error).replaceAll(directory, "<directory>");
         problems.push(`the store's directory cannot be removed: ${reason}`);

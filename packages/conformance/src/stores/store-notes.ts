@@ -24,7 +24,8 @@ import { settleWithin, timedOut } from "./timing/deadline.ts";
 interface Note {
   readonly directory: string;
   readonly seed: number;
-  readonly state: "open" | "kept" | "removed";
+  /** `cleaned` means that `cleanup` has run, and only the directory is left. */
+  readonly state: "open" | "kept" | "cleaned" | "removed";
 }
 
 /** What {@link removeLeftovers} did. */
@@ -73,7 +74,7 @@ export async function removeLeftovers(
     const isDead = hasEnded(name);
     let failure: string | undefined;
     for (const note of isDead ? remainingStores(file) : []) {
-      if (note.state !== state) continue;
+      if ((note.state === "cleaned" ? "open" : note.state) !== state) continue;
       try {
         // Every other store would take as long.
         if ((await settleWithin(removeStore(subject, note), cleanupTimeoutMs)) === timedOut)
@@ -102,8 +103,8 @@ function withAdvice(problem: string, file: string, state: Note["state"]): string
   return `${problem}; if this persists, remove ${names.join(", ")} yourself and delete ${file}`;
 }
 
-async function removeStore(subject: Subject, { directory, seed }: Note): Promise<void> {
-  await subject.cleanup?.({ directory, seed, step: () => {} });
+async function removeStore(subject: Subject, { directory, seed, state }: Note): Promise<void> {
+  if (state !== "cleaned") await subject.cleanup?.({ directory, seed, step: () => {} });
   await removeTemporaryDirectory(directory);
 }
 

@@ -138,7 +138,8 @@ export interface Subject {
   /**
    * The URL of the module whose default export is this subject: `import.meta.url`. The suite
    * imports it in child processes, opens stores with `reopen`, and kills the processes while they
-   * write. The command fills this in. Under vitest, `crash` is used if it is missing.
+   * write. They run without vitest, and each import must lead to the same stores. The command
+   * fills this in. Without it, `crash` stands in for a kill, which vitest's `strict` refuses.
    */
   readonly module?: string;
   /**

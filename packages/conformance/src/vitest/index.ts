@@ -1,134 +1,180 @@
 /** Runs the suite under vitest, as one test per requirement. */
 
-import { relative } from "node:path";
-import { fileURLToPath } from "node:url";
-import { shellQuote } from "@engenho/sdk/internal";
-import { beforeAll, describe, test, vi } from "vitest";
-import { limitOptions, replayOptions } from "../report/replay-command.ts";
-import { explanationLines, shortTraceLines } from "../report/trace-lines.ts";
+import { afterAll, beforeAll, describe, type RunnerTestSuite, test, vi } from "vitest";
+import type { TestContext } from "vitest";
 import { requirements as suite } from "../requirements/index.ts";
 import { profiles, type Requirement } from "../requirements/requirement.ts";
+import { describeRequirement } from "../run/describe-requirement.ts";
 import { inProcessExecutor } from "../run/executor.ts";
-import { prepareSubject } from "../run/prepare/prepare-subject.ts";
+import { cleanUp, noteDirectoriesOf, noteSubject, printToStderr } from "../run/leftovers.ts";
+import { type PreparedSubject, prepareSubject } from "../run/prepare/prepare-subject.ts";
 import { RunLoop } from "../run/run-loop.ts";
 import { applicable, staleKnownFailures } from "../run/run-subject.ts";
 import { knownBugsOf, type RunOptions } from "../run/run-suite.ts";
 import { stagesOf } from "../run/schedule.ts";
 import { selectRequirements } from "../run/select-requirements.ts";
-import { type CheckOptions, resolveSettings } from "../stores/check-settings.ts";
+import {
+  type CheckOptions,
+  type CheckSettings,
+  resolveSettings,
+} from "../stores/check-settings.ts";
+import { isChildRemedy } from "../stores/children/start-child.ts";
 import { trackHandles } from "../stores/leaks/handle-tracker.ts";
 import { captureStrayErrors } from "../stores/leaks/stray-errors.ts";
+import { CannotRunError } from "../subject/cannot-run-error.ts";
+import { errorLine } from "../subject/error-line.ts";
 import type { Subject } from "../subject/subject.ts";
-import { failsRun } from "../verdict/outcome.ts";
-import type { RequirementReport } from "../verdict/report.ts";
+import { decides, failsRun } from "../verdict/outcome.ts";
+import { failure, notTested, skipReason } from "./failure.ts";
+import {
+  isKillTest,
+  lacksModule,
+  needingModule,
+  satisfiesCommand,
+  untestedLines,
+} from "./untested.ts";
 
 /** The options of {@link conformance}. All have defaults. */
 export interface ConformanceOptions extends CheckOptions, Pick<RunOptions, "knownFlaky"> {
   /** The requirements to run. Default: all. */
   readonly requirements?: readonly Requirement[] | undefined;
+  /**
+   * Give the command's verdict: a MUST fails its test if it is skipped or inconclusive, or if it
+   * needs the subject's `module`. Known failures do not fail. Default: false, which lists such
+   * requirements on stderr.
+   */
+  readonly strict?: boolean | undefined;
 }
 
 /**
  * Declares a `describe` block for the subject, with one test per requirement that applies, grouped
- * by profile. A test fails only if its result makes the subject not conformant. Other results that
- * are not a pass appear as skipped tests with the reason.
+ * by profile. A test fails if its result makes the subject not conformant, or with `strict`, if a
+ * MUST could not be tested. Other results that are not a pass appear as skipped tests with the
+ * reason. One store is opened while vitest collects the tests, which is before any `beforeAll`.
  *
  * @example
  * import { conformance } from "@engenho/conformance/vitest";
  * import subject from "../conformance.ts";
  *
- * conformance(subject);
+ * conformance(subject, { strict: true });
  */
 export function conformance(subject: Subject, options: ConformanceOptions = {}): void {
   refuseFakeTimers();
-  const settings = resolveSettings(options);
-  const requirements = options.requirements ?? suite;
-  const { smoke = false } = options;
-  describe(smoke ? `${subject.name} (smoke run)` : subject.name, async () => {
-    const prepared = await prepareSubject(subject, settings);
-    const applying = applicable(selectRequirements(requirements, { smoke }), prepared);
-    const known = knownBugsOf(subject, options);
-    // A known failure may name a requirement that this call leaves out.
-    const whole = [...requirements, ...suite];
-    const { signal } = new AbortController();
-    // Vitest limits the number of tests at once.
-    const executor = inProcessExecutor(settings, requirements.length);
-    const loop = new RunLoop(prepared, applying, { ...known, executor, suite: whole, signal });
+  const resolved = resolveSettings(options);
+  const { smoke = false, requirements = suite } = options;
+  const block = describe(smoke ? `${subject.name} (smoke run)` : subject.name, async () => {
+    const selected = selectRequirements(requirements, { smoke });
+    if (isSkipped(block.suite)) return declareTests(selected, ({ skip }) => skip());
 
-    beforeAll(() => {
-      const stopTracking = trackHandles();
-      // Errors that belong to none of these tests go to vitest, which fails the run.
-      const stopCapturing = captureStrayErrors((_error, _scope, passOn) => passOn());
-      return () => {
-        stopTracking();
-        stopCapturing();
-      };
+    const noted = await noteSubject(subject);
+    const settings = { ...resolved, noteDirectories: noteDirectoriesOf([noted]) };
+    let prepared: PreparedSubject;
+    try {
+      prepared = await prepareSubject(subject, settings);
+    } catch (error) {
+      return declareFailure(selected, error);
+    }
+    // Removing a store has its own timeout.
+    beforeAll(() => cleanUp(noted, printToStderr), 0);
+    afterAll(() => cleanUp(noted, printToStderr), 0);
+    declareRun(prepared, selected, settings, options);
+  });
+}
+
+/** Vitest runs the body of a skipped block too. */
+function isSkipped(block: RunnerTestSuite | undefined): boolean {
+  if (block === undefined) return false;
+  return block.mode === "skip" || block.mode === "todo" || isSkipped(block.suite);
+}
+
+/** Throwing during collection would also stop the file's other tests. */
+function declareFailure(selected: readonly Requirement[], cause: unknown): void {
+  const advice =
+    "the first store is opened while vitest collects the tests, before any beforeAll: start a server in globalSetup, and skip the suite with a plain if";
+  beforeAll(() => {
+    throw new CannotRunError(`${errorLine(cause)}; ${advice}`, { cause });
+  });
+  declareTests(selected, ({ skip }) => skip());
+}
+
+function declareRun(
+  prepared: PreparedSubject,
+  selected: readonly Requirement[],
+  settings: CheckSettings,
+  options: ConformanceOptions,
+): void {
+  const { subject } = prepared;
+  const { strict = false, requirements = suite } = options;
+  const applying = applicable(selected, prepared);
+  const withoutModule = needingModule(selected, prepared);
+  const known = knownBugsOf(subject, options);
+  // A known failure may name a requirement that this call leaves out.
+  const whole = [...requirements, ...suite];
+  const { signal } = new AbortController();
+  // Vitest limits the number of tests at once.
+  const executor = inProcessExecutor(settings, requirements.length);
+  const loop = new RunLoop(prepared, applying, { ...known, executor, suite: whole, signal });
+  const untested = new Map<string, string>();
+
+  beforeAll(() => {
+    const stopTracking = trackHandles();
+    // Errors that belong to none of these tests go to vitest, which fails the run.
+    const stopCapturing = captureStrayErrors((_error, _scope, passOn) => passOn());
+    return () => {
+      stopTracking();
+      stopCapturing();
+      for (const line of untestedLines(subject.name, untested)) printToStderr(line);
+    };
+  });
+
+  for (const problem of staleKnownFailures(prepared, whole, known.knownFailures)) {
+    test("knownFailures", () => {
+      throw new Error(problem);
     });
+  }
+  // Vitest fails a block without tests, and one with only skipped tests must not pass instead.
+  if (applying.length === 0 && !strict) return;
 
-    for (const problem of staleKnownFailures(prepared, whole, known.knownFailures)) {
-      test("knownFailures", () => {
-        throw new Error(problem);
-      });
-    }
-    for (const profile of profiles) {
-      const members = applying.filter((requirement) => requirement.profile === profile);
-      if (members.length === 0) continue;
-      describe(profile, () => {
-        // The runner has its own progress-based timeout, so turn vitest's off.
-        const limits = { concurrent: true, timeout: 0 };
-        for (const requirement of stagesOf(members, true).flat()) {
-          const name = `${requirement.id} ${requirement.level} ${requirement.title}`;
-          test(name, limits, async ({ skip, task }) => {
-            refuseFakeTimers();
-            await loop.confirm(requirement, signal);
-            const { report, details } = await loop.outcome(requirement);
-            if (failsRun(report)) throw failure(report, details, subject, options);
-            // Lets a JSON report tell these from tests that were skipped for a missing hook or
-            // server.
-            if (report.notApplicable === true) Object.assign(task.meta, { notApplicable: true });
-            if (report.status !== "passed") skip(skipReason(report));
-          });
-        }
-      });
-    }
+  const refuseIfStrict = ({ id }: Requirement, reason = ""): void => {
+    if (strict) throw notTested(reason);
+    untested.set(id, reason);
+  };
+  const declared = selected.filter((each) => [...applying, ...withoutModule].includes(each));
+  declareTests(declared, async ({ skip, task }, requirement) => {
+    refuseFakeTimers();
+    if (withoutModule.includes(requirement) && decides(describeRequirement(requirement)))
+      refuseIfStrict(requirement, lacksModule);
+    if (!applying.includes(requirement)) skip(lacksModule);
+    await loop.confirm(requirement, signal);
+    const { report, details, disturbance } = await loop.outcome(requirement);
+    if (failsRun(report)) throw failure(report, details, subject, options);
+    // A kill test whose `module` is of no use fails even without `strict`: no repeat can help it.
+    const isListed = Object.hasOwn(known.knownFailures, requirement.id);
+    if (isKillTest(requirement) && isChildRemedy(disturbance) && !isListed)
+      throw notTested(skipReason(report));
+    if (!satisfiesCommand(report, prepared)) refuseIfStrict(requirement, skipReason(report));
+    // Lets a JSON report tell these from tests that were skipped for a missing hook or server.
+    if (report.notApplicable === true) Object.assign(task.meta, { notApplicable: true });
+    if (report.status !== "passed") skip(skipReason(report));
   });
 }
 
-function skipReason(report: RequirementReport): string | undefined {
-  const { status, message } = report;
-  if (status === "known-failure") return `known failure: ${report.reason}`;
-  if (status === "failed") return `failed, but does not affect the verdict: ${message}`;
-  if (report.notJudged === true) return `inconclusive: ${message}`;
-  if (report.notApplicable === true) return `not applicable: ${message}`;
-  return message;
-}
-
-function failure(
-  report: RequirementReport,
-  details: string | undefined,
-  { module }: Subject,
-  given: ConformanceOptions,
-): Error {
-  const { seed, full, lives } = resolveSettings(given);
-  const path = module?.startsWith("file:")
-    ? shellQuote(relative(process.cwd(), fileURLToPath(module)))
-    : "<subject file>";
-  const options = replayOptions(report, {
-    seed,
-    full,
-    scenarioSeconds: lives.seconds,
-    quick: lives.keepsLimits,
-  });
-  const message = [
-    ...explanationLines(report),
-    `${report.message} (seed ${seed})`,
-    ...shortTraceLines(report).map((line) => `  ${line}`),
-    `Repeat: npx conformance ${[path, ...limitOptions(given), options].join(" ")}`,
-  ].join("\n");
-  // The stack of a failed assertion points into the suite. Other stacks may point at the bug.
-  const error = new Error(message, report.failureKind === "assertion" ? {} : { cause: details });
-  error.stack = `Error: ${message}`;
-  return error;
+function declareTests(
+  requirements: readonly Requirement[],
+  run: (context: Pick<TestContext, "skip" | "task">, requirement: Requirement) => unknown,
+): void {
+  for (const profile of profiles) {
+    const members = requirements.filter((requirement) => requirement.profile === profile);
+    if (members.length === 0) continue;
+    describe(profile, () => {
+      // The runner has its own progress-based timeout, so turn vitest's off.
+      const limits = { concurrent: true, timeout: 0 };
+      for (const requirement of stagesOf(members, true).flat()) {
+        const name = `${requirement.id} ${requirement.level} ${requirement.title}`;
+        test(name, limits, async ({ skip, task }) => void (await run({ skip, task }, requirement)));
+      }
+    });
+  }
 }
 
 /** With fake timers, a check would wait forever. */

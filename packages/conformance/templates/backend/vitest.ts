@@ -3,4 +3,4 @@
 import { conformance } from "@engenho/conformance/vitest";
 import subject from "./conformance.ts";
 
-conformance(subject);
+conformance(subject, { strict: true });

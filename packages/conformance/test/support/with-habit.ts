@@ -10,7 +10,7 @@ import { runCommand } from "./run-command.ts";
 const habitsModule = "test/fixtures/habits.ts";
 
 /** The variables that give the fixture a habit, and a directory that lasts for this test. */
-function habitEnvironment(habit: string): Record<string, string> & { HABIT_ROOT: string } {
+export function habitEnvironment(habit: string): Record<string, string> & { HABIT_ROOT: string } {
   const root = mkdtempSync(join(tmpdir(), "habits-"));
   onTestFinished(() => rmSync(root, { recursive: true }));
   return { HABIT: habit, HABIT_ROOT: root, XDG_CACHE_HOME: root };

@@ -54,6 +54,11 @@ const childRemedies: Readonly<Record<Refusal["cause"], string>> = {
     "each import of the subject must lead to the same stores, outside the process's memory: create a directory or server only once, and pass its address on in an environment variable",
 };
 
+/** Whether this excuse says that a child process was of no use. */
+export function isChildRemedy(excuse: string | undefined): boolean {
+  return Object.values(childRemedies).some((remedy) => remedy === excuse);
+}
+
 const problems: Readonly<Record<Refusal["cause"], string>> = {
   import: "a child process cannot import the subject",
   "other-store": "a child process has another store",
