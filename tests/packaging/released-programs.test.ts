@@ -4,8 +4,18 @@ import { readdirSync, readFileSync } from "node:fs";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { etcd, mysql, serverForTests, startMysql, suiteShare } from "@engenho/testbed";
-import { afterAll, assert, beforeAll, expect, inject, test } from "vitest";
+import {
+  etcd,
+  type Mysql,
+  mysql,
+  type Postgres,
+  postgres,
+  serverForTests,
+  startMysql,
+  startPostgres,
+  suiteShare,
+} from "@engenho/testbed";
+import { afterAll, beforeAll, expect, inject, test } from "vitest";
 import { numberedRecordings } from "../../tools/release/recordings.ts";
 import { runCommand } from "../run-command.ts";
 import {
@@ -19,6 +29,12 @@ import { quickMode } from "./suite-part.ts";
 const repository = join(import.meta.dirname, "../..");
 const server = await serverForTests(etcd);
 const mysqlServer = await serverForTests(mysql);
+const postgresServer = await serverForTests(postgres);
+/** Starts the server of a template that needs one. Undefined if that server is missing. */
+const sqlServers: Record<string, (() => Promise<Mysql | Postgres>) | undefined> = {
+  sql: mysqlServer && (() => startMysql(mysqlServer)),
+  postgres: postgresServer && (() => startPostgres(postgresServer)),
+};
 /** These tests run whole suites while other tests use the same cores. */
 const timeout = 600_000;
 
@@ -133,13 +149,10 @@ test.for(templates)(
   "the template $template of the release $release is conformant",
   { timeout },
   async ({ release, template }, { skip }) => {
-    await using servers = new AsyncDisposableStack();
-    let address = `my-backend:./${release}-${template}`;
-    if (template === "sql") {
-      if (mysqlServer === undefined) skip();
-      assert(mysqlServer);
-      address = servers.use(await startMysql(mysqlServer)).address.replace(/^\w+/, "my-backend");
-    }
+    if (template in sqlServers && sqlServers[template] === undefined) skip();
+    await using database = await sqlServers[template]?.();
+    const address =
+      database?.address.replace(/^\w+/, "my-backend") ?? `my-backend:./${release}-${template}`;
     const program = "node_modules/@engenho/conformance/dist/cli/bin.js";
     const backend = `my-backend=./${release}/programs/${template}/plugin.ts`;
     const size = process.env["SOAK"] === "true" ? "--quick" : "--smoke";

@@ -78,7 +78,7 @@ const namesByDirectory = {
   ],
   "packages/faces/test": ["capabilities", "misplaced", "mix"],
   "packages/cli/test": ["commands", "files", "help", "routes"],
-  "tests/released": ["fourth-data", "recorded-files"],
+  "tests/released": ["fourth-data", "new-requirements", "recorded-files"],
 };
 
 /** Paths from the root of the repository. */

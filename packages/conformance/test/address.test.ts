@@ -158,3 +158,19 @@ test.each([
 ])("%s stays masked if the help says %s", (address, form) => {
   expect(shownAddress(address, [[form, "a store"]])).not.toContain("hunter2");
 });
+
+test("the reports name the package of the plugin, and not that of the directory", async () => {
+  const module = join(root, "mine/dist/plugin.mjs");
+  const fixture = new URL("fixtures/file-plugin.ts", import.meta.url);
+  mkdirSync(join(module, ".."), { recursive: true });
+  writeFileSync(join(root, "mine/package.json"), '{ "name": "mine", "version": "1.2.3" }');
+  writeFileSync(join(root, "mine/dist/package.json"), '{ "type": "module" }');
+  writeFileSync(module, `export { plugin } from ${JSON.stringify(fixture.href)};`);
+  const args = ["--filter", "CORE-001", "--report", join(root, "reports")];
+  const address = `files://localhost${root}/system/shop?bug=none`;
+  const { status, stderr } = await runCommand([address, "--backend", `files=${module}`, ...args]);
+  expect(status, stderr).toBe(0);
+  expect(readReport().subjects[0]?.package).toEqual({ name: "mine", version: "1.2.3" });
+  for (const file of ["conformance.md", "conformance.html"])
+    expect(readFileSync(join(root, "reports", file), "utf8")).toContain("mine@1.2.3");
+});

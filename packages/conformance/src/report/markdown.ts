@@ -11,6 +11,7 @@ import { visible } from "./visible.ts";
 import {
   labelledCounts,
   outcomeWords,
+  packagesOf,
   profilesOf,
   selectionWords,
   stoppedWords,
@@ -24,6 +25,7 @@ export function renderMarkdown(report: Report): string {
   const selection = selectionWords(report);
   const stopped = stoppedWords(report);
   const facts = [
+    ...packagesOf(report).map(code),
     `conformance ${code(kit.version)}`,
     code(date),
     `seed ${seed}`,

@@ -98,3 +98,9 @@ export function stoppedWords({ stopped, subjects }: Report): string | undefined 
   const why = stopped === "bail" ? "--bail stopped the run" : "the run was interrupted";
   return `${why}; ${count} ${count === 1 ? "requirement" : "requirements"} did not run`;
 }
+
+/** The tested packages, such as `engenho-backend-mine@1.2.0`, each once. */
+export function packagesOf({ subjects }: Report): readonly string[] {
+  const packages = subjects.flatMap((subject) => subject.package ?? []);
+  return [...new Set(packages.map(({ name, version }) => `${name}@${version}`))];
+}

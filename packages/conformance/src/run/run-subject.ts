@@ -4,6 +4,7 @@ import { whyNotApplicable } from "../requirements/applicability.ts";
 import type { Requirement } from "../requirements/requirement.ts";
 import { openFileGaps } from "../stores/leaks/open-files.ts";
 import { waitUntil } from "../stores/timing/deadline.ts";
+import { packageOf } from "../subject/package-of.ts";
 import { failsRun, type RequirementOutcome } from "../verdict/outcome.ts";
 import type { RequirementReport, SubjectReport } from "../verdict/report.ts";
 import { summarizeProfiles } from "../verdict/summarize-profiles.ts";
@@ -111,9 +112,11 @@ export async function runSubject(
     .filter(({ notApplicable }) => notApplicable === true)
     .map(({ id, message = "" }) => [id, message] as const);
   const hooks = missingHooks(prepared, selected);
+  const tested = packageOf(prepared.subject);
   const report: SubjectReport = {
     name,
     backend: prepared.backend,
+    ...(tested !== undefined && { package: tested }),
     capabilities: prepared.capabilities,
     profiles: summarizeProfiles(requirements, errors.length > 0, selected),
     requirements,

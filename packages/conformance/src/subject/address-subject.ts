@@ -1,9 +1,11 @@
 /** Builds a subject from a store address, using the plugin's `testing` member. */
 
 import { redactAddress, redactMessage, type StoreLocation } from "@engenho/sdk";
+import { pluginModules } from "@engenho/sdk/internal";
 import { hasScheme, PluginRegistry, type ResolvedAddress } from "@engenho/sdk/plugins";
 import { CannotRunError } from "./cannot-run-error.ts";
 import { errorLine } from "./error-line.ts";
+import { type AddressSubject, pluginModule } from "./package-of.ts";
 import { scratchSubject } from "./plugin-subject.ts";
 import { shownAddress } from "./shown-address.ts";
 import type { Subject } from "./subject.ts";
@@ -23,9 +25,10 @@ export async function addressSubject(source: AddressSource): Promise<Subject> {
       `testing.scratch() must return an address that starts with ${scheme}:`,
     );
   };
-  const subject: Subject = {
+  const subject: AddressSubject = {
     ...(await scratchSubject({ scheme, address, testing: plugin.testing, locate })),
     name: redactAddress(hasScheme(address) ? address : `${scheme}:${address}`).replace(/:$/, ""),
+    [pluginModule]: pluginModules.get(plugin),
   };
   rememberSource(subject, source);
   return subject;

@@ -160,6 +160,13 @@ export interface SubjectReport {
   readonly program?: readonly string[];
   /** The backend's own name. */
   readonly backend: string;
+  /** The package that contains the plugin, or else the subject's module, if it has a version. */
+  readonly package?: {
+    /** Its name in package.json. */
+    readonly name: string;
+    /** Its version in package.json. */
+    readonly version: string;
+  };
   /** The capabilities that the backend declares. They decide which requirements apply. */
   readonly capabilities: Capabilities;
   /** The profiles in which at least one selected requirement applies. */

@@ -8,6 +8,7 @@ import { BackendError } from "../contract/index.ts";
 import type { BackendPlugin } from "../plugin/index.ts";
 import { reasonOf } from "./import-failure.ts";
 import { importUserModule, isNotFound, resolvePackage } from "./import-user-module.ts";
+import { pluginModules } from "./plugin-modules.ts";
 import { isExecutable, programPlugin } from "./program-plugin.ts";
 
 /** Where the plugin of a scheme comes from. */
@@ -21,9 +22,11 @@ export interface PluginOrigin {
 /** @throws BackendError `unsupported`, in one line that names the module. */
 export async function loadPlugin(origin: PluginOrigin, from: string): Promise<BackendPlugin> {
   if (isProgram(origin)) return loadProgram(origin.module);
+  let url: string;
   let exports: Record<string, unknown>;
   try {
-    exports = await importPlugin(origin, from);
+    url = urlOf(origin, from);
+    exports = await (origin.source === "built-in" ? import(url) : importUserModule(url, from));
   } catch (cause) {
     const message = `the plugin ${origin.module} failed to load: ${reasonOf(cause)}`;
     throw new BackendError("unsupported", message, { cause });
@@ -31,8 +34,10 @@ export async function loadPlugin(origin: PluginOrigin, from: string): Promise<Ba
   // A CommonJS module has its exports under `default`.
   const plugin = exports["plugin"] ?? (exports["default"] as { plugin?: unknown } | null)?.plugin;
   const problem = problemOf(plugin);
-  if (problem === undefined) return plugin as BackendPlugin;
-  throw new BackendError("unsupported", `the plugin ${origin.module} ${problem}`);
+  if (problem !== undefined)
+    throw new BackendError("unsupported", `the plugin ${origin.module} ${problem}`);
+  pluginModules.set(plugin as BackendPlugin, url);
+  return plugin as BackendPlugin;
 }
 
 /** A named file is a driver program unless it has the extension of a module. */
@@ -53,15 +58,9 @@ function loadProgram(path: string): BackendPlugin {
   throw new BackendError("unsupported", reason);
 }
 
-async function importPlugin(
-  { source, module }: PluginOrigin,
-  from: string,
-): Promise<Record<string, unknown>> {
-  if (source === "built-in") {
-    return await import(pathToFileURL(createRequire(from).resolve(module)).href);
-  }
-  const url = source === "installed" ? resolvePackage(module, from, from) : locate(module, from);
-  return await importUserModule(url, from);
+function urlOf({ source, module }: PluginOrigin, from: string): string {
+  if (source === "built-in") return pathToFileURL(createRequire(from).resolve(module)).href;
+  return source === "installed" ? resolvePackage(module, from, from) : locate(module, from);
 }
 
 /**

@@ -3,7 +3,7 @@
 import { type Markup, markup } from "../markup.ts";
 import type { Report } from "../../verdict/report.ts";
 import { describeSize, smallRunName } from "../run-size.ts";
-import { selectionWords, stoppedWords, verdictOf } from "../wording.ts";
+import { packagesOf, selectionWords, stoppedWords, verdictOf } from "../wording.ts";
 import { inlineAsset } from "./assets.ts";
 import { capabilitiesSection } from "./capabilities.ts";
 import { causeList, failuresSection, untestedSection } from "./failures.ts";
@@ -58,7 +58,9 @@ function header(report: Report): readonly Markup[] {
   const selection = selectionWords(report);
   const durationMs = report.subjects.reduce((sum, subject) => sum + subject.durationMs, 0);
   const incomplete = stoppedWords(report);
+  const packages = packagesOf(report).join(", ");
   const facts = {
+    ...(packages === "" ? {} : { tested: packages }),
     date: markup`<time datetime="${date}">${date.slice(0, 16).replace("T", " ")} UTC</time>`,
     took: `${(durationMs / 1_000).toFixed(1)} s`,
     seed: String(seed),
