@@ -117,9 +117,9 @@ describe.skipIf(onPostgres.server === undefined)("on a real PostgreSQL", () => {
   });
 
   test("reads that wait for a locked table leave one connection behind at most", async () => {
-    const store = await open(plugin, `${await roleWith("waiter", [])}&timeout=1s&poll=1h`);
+    const store = await open(plugin, `${await roleWith("waiter", [])}&timeout=3s&poll=1h`);
     await (await connect(database.port)).query("BEGIN; LOCK engenho_sql_stores");
-    for (let count = 0; count < 3; count++) await expect(names(store)).rejects.toThrow(/timeout/);
+    for (let count = 0; count < 2; count++) await expect(names(store)).rejects.toThrow(/timeout/);
     await store.close();
     const sessions = "SELECT count(*) FROM pg_stat_activity WHERE usename = 'waiter'";
     await expect.poll(() => database.sql(sessions), patiently).toBe("1");

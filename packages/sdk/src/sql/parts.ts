@@ -4,14 +4,15 @@ import type { SqlSystem } from "./sql-system.ts";
 
 export const partRows = 256;
 
-/** The most envelope bytes in a batch or a reply. A larger envelope travels alone. */
+/** The most envelope bytes in a batch or a log page. A larger envelope travels alone. */
 export function partBytes({ maxEnvelopeBytes = Infinity }: SqlSystem): number {
   return Math.min(2 * 1024 * 1024, maxEnvelopeBytes);
 }
 
 /**
- * The most envelope bytes in an INSERT. In hexadecimal, they fit a `max_allowed_packet` of 1 MiB.
- * On a slow link, they arrive before PostgreSQL takes the transaction for idle.
+ * The most envelope bytes that a statement inserts or loads. In hexadecimal, they fit a
+ * `max_allowed_packet` of 1 MiB. At 100 kB/s, they arrive within the default time limit, and before
+ * PostgreSQL takes the transaction for idle.
  */
 export const requestBytes: number = 256 * 1024;
 

@@ -3,7 +3,7 @@
 import type { LoadedStore, LogRecord, Position, StoredEntry } from "../backend/index.ts";
 import type { Revision } from "../contract/index.ts";
 import { readHead, type Store } from "./head.ts";
-import { partBytes, partRows, partsOf } from "./parts.ts";
+import { partBytes, partRows, partsOf, requestBytes } from "./parts.ts";
 import {
   checkPrimary,
   entryOf,
@@ -36,9 +36,7 @@ export async function loadStore(
        ORDER BY id LIMIT ${listedRows}`,
       [store.id, after],
     );
-    const parts = partsOf(partBytes(store.system), listed, (row) =>
-      Number(integerOf(row, "envelope_bytes")),
-    );
+    const parts = partsOf(requestBytes, listed, (row) => Number(integerOf(row, "envelope_bytes")));
     for (const { items, bytes } of parts) {
       const last = textOf(items.at(-1) ?? {}, "id");
       const rows = await session.select(
