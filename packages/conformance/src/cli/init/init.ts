@@ -7,6 +7,7 @@ import { readOptions } from "../read-options.ts";
 import type { Subcommand } from "../subcommand.ts";
 import { kitSource } from "./kit-source.ts";
 import { checkPackageName, pluginPrefix, schemeFor } from "./package-name.ts";
+import { pnpmAdvice } from "./pnpm-settings.ts";
 import { type Project, scaffold } from "./scaffold.ts";
 import { scaffoldProgram } from "./scaffold-program.ts";
 import { starts } from "./starts.ts";
@@ -98,6 +99,7 @@ function nextSteps({ name, scheme, start, kit }: Project, directory: string): st
     "",
     "Next:",
     ...commands.map((line) => `  ${line}`),
+    ...pnpmAdvice(resolve(directory), kit),
     "",
     "Commit everything, with package-lock.json: the CI workflow installs from it.",
     "",
