@@ -105,7 +105,7 @@ describe("from the directory above a plugin's package", () => {
   test.each([
     ["an ES module", process.execPath, {}],
     ["CommonJS", process.execPath, { "pkg/package.json": "{}" }],
-    ["the oldest Node", oldestNode, { "tsconfig.json": tsconfig({ strict: true }) }],
+    ["the oldest Node", oldestNode, { "tsconfig.json": tsconfig(paths("./pkg/src/*")) }],
   ])("its own tsconfig applies, also in workers and children: %s", async (_, node, files) => {
     const directory = await write({ ...needsBoth, ...own, ...files });
     const args = [...argumentsFor("CORE-100,DUR-002"), "--workers", "2"];
@@ -115,6 +115,7 @@ describe("from the directory above a plugin's package", () => {
 
   test.each([
     ["lacks the aliases", tsconfig(decorators)],
+    ["leads the aliases elsewhere", tsconfig({ ...paths("./other/*"), ...decorators })],
     ["lacks the decorators", tsconfig(paths("./src/*"))],
     ["extends a missing file", '{ "extends": "./missing.json" }'],
   ])("the working directory's applies if its own %s", async (_, text) => {

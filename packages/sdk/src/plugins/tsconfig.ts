@@ -1,11 +1,15 @@
 /** Chooses the one tsconfig.json with which tsx compiles a user's modules. */
 
 import { existsSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { dirname, join, resolve } from "node:path";
 
 /** What this module uses of the package get-tsconfig, with which tsx reads its configuration. */
 export interface TsconfigReader {
   parseTsconfig(path: string): Tsconfig;
+  createPathsMatcher(tsconfig: {
+    path: string;
+    config: Tsconfig;
+  }): ((name: string) => string[]) | null;
   createFilesMatcher(tsconfig: { path: string; config: Tsconfig }): (file: string) => unknown;
 }
 
@@ -63,9 +67,7 @@ export async function tsconfigAdvice(
     const own = nearestTsconfig(dirname(file));
     if (own === undefined || own === applied) continue;
     const inEffect = settingsOf(reader, applied, file);
-    const isComplete = settingsOf(reader, own, file).every((each) => inEffect.includes(each));
-    // Both may define the same alias.
-    if (isComplete && optionsOf(reader, own)?.paths === undefined) continue;
+    if (settingsOf(reader, own, file).every((each) => inEffect.includes(each))) continue;
     return `tsx compiles all modules with ${applied ?? "no tsconfig.json"}, and not with ${own}: set TSX_TSCONFIG_PATH to choose`;
   }
   if (optionsOf(reader, applied)?.emitDecoratorMetadata !== true) return undefined;
@@ -74,17 +76,20 @@ export async function tsconfigAdvice(
 
 /** The settings without which a module may not load. Like tsx, it ignores a broken tsconfig. */
 function settingsOf(reader: TsconfigReader, path: string | undefined, file: string): string[] {
-  const { paths = {}, baseUrl, experimentalDecorators } = optionsOf(reader, path) ?? {};
-  const settings = Object.keys(paths).map((alias) => `paths ${alias}`);
-  if (path === undefined) return settings;
-  if (baseUrl !== undefined) settings.push(`baseUrl ${join(dirname(path), baseUrl)}`);
-  if (experimentalDecorators === true) {
+  if (path === undefined) return [];
+  try {
+    const tsconfig = { path, config: reader.parseTsconfig(path) };
+    const { paths = {}, baseUrl, experimentalDecorators } = tsconfig.config.compilerOptions ?? {};
+    const targetsOf = reader.createPathsMatcher(tsconfig);
+    const settings = Object.keys(paths).map((alias) => `${alias} ${targetsOf?.(alias).join()}`);
+    if (baseUrl !== undefined) settings.push(`baseUrl ${resolve(dirname(path), baseUrl)}`);
+    if (experimentalDecorators !== true) return settings;
     // Unlike aliases, this applies only to the files that the tsconfig includes.
-    const includes = reader.createFilesMatcher({ path, config: reader.parseTsconfig(path) });
-    settings.push("experimentalDecorators");
-    if (includes(file) !== undefined) settings.push("experimentalDecorators in the module");
+    const isIncluded = reader.createFilesMatcher(tsconfig)(file) !== undefined;
+    return [...settings, "decorators", ...(isIncluded ? ["decorators in this file"] : [])];
+  } catch {
+    return [];
   }
-  return settings;
 }
 
 function optionsOf(reader: TsconfigReader, path: string | undefined): Tsconfig["compilerOptions"] {
