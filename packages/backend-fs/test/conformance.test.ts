@@ -83,7 +83,7 @@ conformance(
     ...(samples && { samples }),
   }),
   // Changes reach readers through the change stream.
-  of([/^WATCH-00[1-3]/, /^EXT-/], "watch", "external"),
+  { ...of([/^WATCH-00[1-3]/, /^EXT-/], "watch", "external"), strict: true },
 );
 
 function openWithOthers({ directory }: StoreContext): Promise<StoreBackend> {

@@ -24,6 +24,7 @@ const onRealParts = /^(CORE-(0[01]|1)|EXT-|[A-Z]+-00[1-5])/;
 // one store.
 if (server !== undefined)
   conformance((await import("../conformance.ts")).default, {
+    strict: true,
     seed: Number(process.env["SEED"]),
     full: false,
     thoroughSeconds: 1,
