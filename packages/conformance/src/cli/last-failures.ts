@@ -4,7 +4,8 @@ import { readFileSync, rmSync } from "node:fs";
 import { dirname } from "node:path";
 import { cachePathOf, type Label } from "../run/cache-path.ts";
 import type { Report } from "../verdict/report.ts";
-import { makeReportDirectory, replaceFile } from "../report/write-reports.ts";
+import { replaceFile } from "../report/write-reports.ts";
+import { makeDirectory } from "../stores/make-directory.ts";
 
 /** The failed or inconclusive requirements of one subject, and the settings that found them. */
 export interface LastFailures {
@@ -51,7 +52,7 @@ export async function recordFailures(report: Report): Promise<void> {
     const size =
       settings?.quick === true ? { quick: true } : { scenarioSeconds: settings?.scenarioSeconds };
     const current = { seed, full, ...size };
-    await makeReportDirectory(dirname(file));
+    await makeDirectory(dirname(file));
     await replaceFile(file, JSON.stringify({ ...(failed.length > 0 ? current : earlier), ids }));
   }
 }

@@ -108,7 +108,7 @@ Instead of a run:
 Also accepted: --no-quick, --scenario-seconds S or --lives S, and --life for --scenario STEPS.
 
 Exit status: 0 conformant; 1 not conformant; 2 the suite could not run, or is inconclusive;
-130 interrupted; 137 the subject blocked the event loop for ten times --timeout.
+130 interrupted; 137 the event loop was blocked for ten times --timeout.
 As "engenho test": 0 conformant; 3 not conformant; 1 the suite did not finish.`;
 
 const options = {

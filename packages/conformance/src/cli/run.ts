@@ -6,7 +6,8 @@ import {
   replayCommand,
   wholeCommand,
 } from "../report/replay-command.ts";
-import { makeReportDirectory, writeReports } from "../report/write-reports.ts";
+import { writeReports } from "../report/write-reports.ts";
+import { makeDirectory } from "../stores/make-directory.ts";
 import { requirements } from "../requirements/index.ts";
 import { concurrencyFor } from "../run/admission.ts";
 import { inProcessExecutor } from "../run/executor.ts";
@@ -43,7 +44,7 @@ export async function run(parsed: Arguments, terminal: Terminal): Promise<ExitSt
   const options = parsed.failed ? onlyLastFailures(parsed, targets) : parsed;
   // Find out before the run whether the report can be written.
   if (parsed.reportDirectory !== undefined) {
-    await withReportErrors(makeReportDirectory(parsed.reportDirectory));
+    await withReportErrors(makeDirectory(parsed.reportDirectory));
   }
 
   const resolved = resolveSettings(options);

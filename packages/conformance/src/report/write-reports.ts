@@ -1,26 +1,10 @@
 /** Writes report files to a directory. */
 
-import { existsSync } from "node:fs";
-import { mkdir, rename, rm, stat, writeFile } from "node:fs/promises";
-import { dirname, join, resolve } from "node:path";
+import { rename, rm, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { makeDirectory } from "../stores/make-directory.ts";
 import { type ReportFormat, reportFormats, renderReport } from "./formats.ts";
 import type { Report } from "../verdict/report.ts";
-
-/**
- * Creates a directory and its parents. Avoids `mkdir`'s `recursive` option, which loops forever
- * under `/proc`.
- */
-export async function makeReportDirectory(directory: string): Promise<void> {
-  const parent = dirname(resolve(directory));
-  if (!existsSync(parent)) await makeReportDirectory(parent);
-  if (!existsSync(directory)) await mkdir(directory).catch(unlessThere);
-  if (!(await stat(directory)).isDirectory()) throw new Error(`${directory} is not a directory`);
-}
-
-/** Another run may have created it in the meantime. */
-function unlessThere(error: NodeJS.ErrnoException): void {
-  if (error.code !== "EEXIST") throw error;
-}
 
 /**
  * Writes the report into the directory, creating it if needed. Returns the paths, with the HTML
@@ -34,7 +18,7 @@ export async function writeReports(
   directory: string,
   formats: readonly ReportFormat[] = reportFormats,
 ): Promise<readonly string[]> {
-  await makeReportDirectory(directory);
+  await makeDirectory(directory);
   const paths: string[] = [];
   for (const format of reportFormats) {
     if (!formats.includes(format)) continue;

@@ -50,8 +50,8 @@ export function resultOf(subject: SubjectReport, acceptsKnown: boolean = false):
 }
 
 /**
- * Whether the run is inconclusive: only timeouts that the backend may not have caused keep the
- * subjects from being conformant. The command then exits with 2.
+ * Whether the run is inconclusive: only problems that the backend may not have caused, such as
+ * timeouts, keep the subjects from being conformant. The command then exits with 2.
  */
 export function isUndecided({ subjects }: Report): boolean {
   return judgeRun({ subjects }).result === "inconclusive";

@@ -3,7 +3,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { UsageError, shellQuote } from "@engenho/sdk/internal";
-import { makeReportDirectory as makeDirectory } from "../../report/write-reports.ts";
+import { makeDirectory } from "../../stores/make-directory.ts";
 import { CannotRunError } from "../../subject/cannot-run-error.ts";
 import { errorLine } from "../../subject/error-line.ts";
 import { refuseNonEmpty } from "./scaffold.ts";

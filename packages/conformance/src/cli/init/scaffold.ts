@@ -4,7 +4,7 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { CannotRunError } from "../../subject/cannot-run-error.ts";
 import { errorLine } from "../../subject/error-line.ts";
-import { makeReportDirectory as makeDirectory } from "../../report/write-reports.ts";
+import { makeDirectory } from "../../stores/make-directory.ts";
 import type { KitSource } from "./kit-source.ts";
 import { pascalCase } from "./package-name.ts";
 import { pnpmFiles } from "./pnpm-settings.ts";

@@ -6,7 +6,8 @@ import { resolveSettings } from "../../stores/check-settings.ts";
 import type { Subject } from "../../subject/subject.ts";
 import { isInteroperable } from "../../interop/interop-report.ts";
 import { runInterop } from "../../interop/run-interop.ts";
-import { makeReportDirectory, replaceFile } from "../../report/write-reports.ts";
+import { replaceFile } from "../../report/write-reports.ts";
+import { makeDirectory } from "../../stores/make-directory.ts";
 import { loadSubject } from "../../subject/load-subject.ts";
 import { milliseconds, readOptions } from "../read-options.ts";
 import { withReportErrors } from "../report-errors.ts";
@@ -52,7 +53,7 @@ export const interop: Subcommand = {
     for (const path of positionals) subjects.push(await loadSubject(path));
     const directory = values.report;
     // Find out before the run whether the report can be written.
-    if (directory !== undefined) await withReportErrors(makeReportDirectory(directory));
+    if (directory !== undefined) await withReportErrors(makeDirectory(directory));
 
     const count = subjects.length * (subjects.length + 1);
     let done = 0;
