@@ -22,7 +22,8 @@ test.skipIf(server === undefined)("the server is a real PostgreSQL", () => {
   expect(server?.version).toMatch(/^\d+\.\d+/);
 });
 
-if (server !== undefined) conformance((await import("../conformance.ts")).default, settings);
+if (server !== undefined)
+  conformance((await import("../conformance.ts")).default, { ...settings, strict: true });
 
 if (server !== undefined && pooler !== undefined) {
   const database = await start();
