@@ -1,11 +1,11 @@
 /** PostgreSQL through postgres.js. */
 
-import { createSqlPlugin, type SqlPlugin } from "@engenho/sdk/sql";
+import { createSqlPlugin, postgresDialect, type SqlPlugin } from "@engenho/sdk/sql";
 import postgres from "postgres";
-import { numbered, postgresSystem } from "./postgres-system.ts";
 
 export const plugin: SqlPlugin = createSqlPlugin({
-  ...postgresSystem,
+  ...postgresDialect,
+  scheme: "pg",
   async connect({ host, port, user, password, database, signal }) {
     const pool = postgres({ host, port, user, password, database, max: 1, onnotice() {} });
     const end = (): Promise<void> => pool.end({ timeout: 0 });
@@ -13,7 +13,7 @@ export const plugin: SqlPlugin = createSqlPlugin({
     // The pool itself would continue a transaction on a new connection.
     const connection = await pool.reserve();
     return {
-      query: async (sql, values) => [...(await connection.unsafe(numbered(sql), values as never))],
+      query: async (sql) => [...(await connection.unsafe(sql))],
       close: end,
     };
   },

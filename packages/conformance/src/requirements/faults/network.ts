@@ -37,7 +37,7 @@ export const networkRequirements: readonly Requirement[] = [
   coreMust({
     id: "CORE-027",
     title:
-      "If the connection breaks while a store opens, the open rejects and releases everything, or the handle has every resource.",
+      "If the connection breaks or the server answers with an error while a store opens, the open rejects and releases everything, or the handle has every resource.",
     why: "A load that mistakes an error for the end of the data makes resources look deleted.",
     fix: "Let errors of `load` propagate, including those that end an iteration, and never take an error for a missing object. Close connections and release the lock when opening fails.",
     appliesTo: allOf(canDisconnect, outlivesHandle),
@@ -48,9 +48,9 @@ export const networkRequirements: readonly Requirement[] = [
   concurrencyMust({
     id: "CONC-014",
     title:
-      "A write whose connection breaks reports what happened: it resolves only if it took effect, and rejects with outcome `none` only if it did not.",
+      "A write whose connection breaks, or that gets an error reply such as 503, reports what happened: it resolves only if it took effect, and rejects with outcome `none` only if it did not.",
     why: "The server may have acted before the reply was lost. A caller that is told `conflict` or `none` repeats or abandons a write that happened.",
-    fix: "Turn off your client's automatic resending of writes. Throw `unavailable` with the outcome `unknown` once a request may have been sent, also for a commit. Let the server check `expected`, so that a late request cannot replace a newer write.",
+    fix: "Turn off your client's automatic resending of writes. Throw `unavailable` with the outcome `unknown` once a request may have been sent, also for a commit. Let the server check `expected`, so that a late request cannot replace a newer write. A proxy may send 503 after the server has acted.",
     appliesTo: allOf(canDisconnect, outlivesHandle),
     handles: 6,
     cost: "slow",
@@ -84,7 +84,7 @@ export const networkRequirements: readonly Requirement[] = [
   externalMust({
     id: "EXT-020",
     title:
-      "If the connection breaks while a handle catches up or reconnects, its reads reject or are correct, and it then shows every change.",
+      "If the connection breaks or the server answers with an error while a handle catches up or reconnects, its reads reject or are correct, and it then shows every change.",
     why: "A handle that takes a broken reply for the end of the changes serves an old state, or skips changes for good.",
     fix: "Let errors of `sync` and `changes` propagate. Advance the position only past records that have arrived whole, and discard buffered bytes with their connection.",
     appliesTo: canFallBehind,
