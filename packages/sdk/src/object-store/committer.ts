@@ -107,12 +107,11 @@ export class Committer {
         changes: [...batch.values()].flatMap(({ changes }) => changes),
       };
       replica.pending = commit;
-      const isCommitted = await this.#append(commit)
-        .finally(() => (replica.pending = undefined))
-        .catch((error: unknown) => {
-          for (const write of batch.keys()) write.reject(error);
-          throw error;
-        });
+      const isCommitted = await this.#append(commit).catch((error: unknown) => {
+        for (const write of batch.keys()) write.reject(error);
+        throw error;
+      });
+      replica.pending = undefined;
       if (isCommitted) {
         const written = { position: BigInt(commit.position), revision: revisionOf(commit) };
         for (const [write, { replaced }] of batch)

@@ -12,9 +12,13 @@ import { idOfStray } from "./strays.ts";
  * repairs. Neither deletes anything.
  */
 export function gapError(missing: number, later: number): BackendError {
-  const [missingKey, laterKey] = [commitKey(missing), commitKey(later)];
-  const problem = `the object ${missingKey} is missing, although ${laterKey} exists`;
-  const ifLost = "put it back from a backup, or restore a snapshot into a new store";
+  const laterKey = commitKey(later);
+  const isOne = later === missing + 1;
+  const gap = isOne
+    ? `the object ${commitKey(missing)} is`
+    : `the objects ${commitKey(missing)} to ${commitKey(later - 1)} are`;
+  const problem = `${gap} missing, although ${laterKey} exists`;
+  const ifLost = `put ${isOne ? "it" : "them"} back from a backup, or restore a snapshot into a new store`;
   const ifStray = `only if the objects were restored under a running writer, ${laterKey} is stray: move it out of the store`;
   return new BackendError("corrupt", `${problem}: ${ifLost}; ${ifStray}`);
 }

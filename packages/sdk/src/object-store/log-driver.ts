@@ -1,6 +1,7 @@
 /** The Driver on a log of objects. */
 
 import { Buffer } from "node:buffer";
+import { emitWarning } from "node:process";
 import { settledWithin } from "../backend/async/timeout.ts";
 import type {
   Clock,
@@ -18,11 +19,11 @@ import { referenceKey } from "../reference/index.ts";
 import { Checkpoints } from "./checkpoints.ts";
 import { Committer, planChange, type Planner } from "./committer.ts";
 import { openFormat } from "./format.ts";
-import { commitKey } from "./keys.ts";
 import type { ObjectStore } from "./object-store.ts";
 import { headerBytes } from "./records.ts";
 import { Replica } from "./replica.ts";
 import { Requests } from "./requests.ts";
+import { strayWarning } from "./strays.ts";
 
 /** The options of a LogDriver, with their defaults filled in. */
 export interface LogSettings {
@@ -82,6 +83,9 @@ export class LogDriver implements Driver {
     this.#replica = new Replica(requests, {
       applied: (commit, changes) => {
         this.#checkpoints.count(commit, this.#replica.state);
+        // It may also be a sound commit, after a writer has filled a gap and died.
+        if (this.#replica.lastStray === commit.position)
+          emitWarning(strayWarning(commit.position), { code: "ENGENHO_STRAY_COMMIT" });
         if (!this.#isOpened) return;
         this.#events.push({ type: "changes", position: BigInt(commit.position), changes });
         this.#poller.wake();
@@ -145,7 +149,7 @@ export class LogDriver implements Driver {
     const diagnostics = this.#checkpoints.diagnostics();
     const { lastStray } = this.#replica;
     if (lastStray === undefined) return diagnostics;
-    const warning = `${commitKey(lastStray)} is ignored, because it does not follow from the commit before it: unless the store was restored from a backup, both have lost their writes, so apply those again`;
+    const warning = strayWarning(lastStray);
     return { ...diagnostics, warnings: [warning, diagnostics["warnings"] ?? []].flat() };
   }
 

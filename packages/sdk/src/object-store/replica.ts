@@ -67,7 +67,7 @@ export class Replica {
   waiting: readonly WaitingKey[] = [];
   /** Whether the last catch-up failed. The state may then be far behind, or stand before a hole. */
   hasFailed = false;
-  /** The commit that this handle is writing, until the log has confirmed or rejected it. */
+  /** This handle's last commit, until a catch-up has passed it. That may be after its write. */
   pending: StoredRecord | undefined;
   /** The position of the last stray commit that the state has passed. */
   lastStray: number | undefined;
@@ -115,7 +115,6 @@ export class Replica {
   /** Whether the log has the state's last commit. Damage is left to the readers that need it. */
   async #isStored(): Promise<boolean> {
     const { position, id } = this.state;
-    const previous = this.state.idAt(position - 1);
     if (position === 0) return true;
     const idIn = async (checkpoint: CheckpointKey): Promise<string | undefined> => {
       const head = await this.#readHead(checkpoint.key);
@@ -126,11 +125,21 @@ export class Replica {
     if (this.#checkpoint?.floor === position && (await idIn(this.#checkpoint)) === id) return true;
     const commit = await this.#readHead(commitKey(position));
     if (commit === "damaged") return true;
-    if (commit !== "missing" && (commit.id === id || idOfStray(previous, commit.id) === id))
-      return true;
+    if (commit !== "missing" && commit.id === id) return true;
+    if (commit !== "missing" && idOfStray(this.state.idAt(position - 1), commit.id) === id)
+      return await this.#keepsCommitAt(position - 1);
     const { checkpoint, floor } = await this.#list(position);
     if (checkpoint === undefined || (commit !== "missing" && floor < position)) return false;
     return ((await idIn(checkpoint)) ?? id) === id;
+  }
+
+  /** The commit before a stray one may have filled a gap, and then its writer takes it back. */
+  async #keepsCommitAt(position: number): Promise<boolean> {
+    const [id, previous] = [this.state.idAt(position), this.state.idAt(position - 1)];
+    if (position === 0) return true;
+    const commit = await this.#readHead(commitKey(position));
+    if (commit === "missing") return (await this.#list(position)).floor >= position;
+    return commit === "damaged" || commit.id === id || idOfStray(previous, commit.id) === id;
   }
 
   /** Reads a record without its parts. */
@@ -211,6 +220,7 @@ export class Replica {
       }
       if (this.state.position >= target) {
         this.#isFresh = false;
+        if (this.pending && this.pending.position <= this.state.position) this.pending = undefined;
         return;
       }
       fetched = { ...(await this.#fetch(target)), listing };

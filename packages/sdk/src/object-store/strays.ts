@@ -5,6 +5,7 @@
  */
 
 import { createHash } from "node:crypto";
+import { commitKey } from "./keys.ts";
 
 /** The id by which the next commit refers to a stray one. */
 export function idOfStray(previous: string | undefined, id: string): string {
@@ -12,4 +13,8 @@ export function idOfStray(previous: string | undefined, id: string): string {
     .update(`${previous ?? ""}${id}`)
     .digest("hex")
     .slice(0, 16);
+}
+
+export function strayWarning(position: number): string {
+  return `${commitKey(position)} is ignored, because it does not follow from the commit before it: unless the store was restored from a backup, both have lost their writes, so apply those again`;
 }

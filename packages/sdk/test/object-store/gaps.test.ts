@@ -1,5 +1,6 @@
 /** A log that has lost objects: no write fills a gap, and no reader passes one in silence. */
 
+import { once } from "node:events";
 import { BackendError, type StoreBackend } from "@engenho/sdk";
 import fc from "fast-check";
 import { assert, expect, test } from "vitest";
@@ -32,14 +33,15 @@ async function fill(bucket: SimulatedBucket, count: number, seen: number, networ
 }
 
 test.for([{ lost: [5] }, { lost: [2, 3, 4, 5] }])(
-  "the error names the first lost commit of $lost",
+  "the error names the lost commits $lost",
   async ({ lost }) => {
     const bucket = new SimulatedBucket();
     await (await fill(bucket, 6, 6)).close();
     for (const position of lost) bucket.objects.delete(commitKey(position));
     const { code, reason } = await failure(bucket.open());
     expect(code).toBe("corrupt");
-    expect(reason).toContain(`${commitKey(lost[0] ?? 0)} is missing, although ${commitKey(6)}`);
+    expect(reason).toContain(commitKey(lost[0] ?? 0));
+    expect(reason).toMatch(/0005.commit (is|are) missing, although 0+6.commit/);
   },
 );
 
@@ -58,6 +60,39 @@ test.for([false, true])(
     expect(bucket.objects).toEqual(damaged);
   },
 );
+
+test("two writers that have not seen a lost commit both leave the gap", async () => {
+  const bucket = new SimulatedBucket();
+  await using first = await fill(bucket, 4, 4);
+  await using second = await bucket.open();
+  await using third = await bucket.open();
+  for (const name of ["n05", "n06"]) await third.apply("native", body(name));
+  bucket.objects.delete(commitKey(5));
+  const damaged = new Map(bucket.objects);
+  await Promise.all([first, second].map((one, at) => failure(one.apply("native", body(`w${at}`)))));
+  expect(bucket.objects).toEqual(damaged);
+});
+
+test("a writer that loses its connection in a gap leaves the gap when it is back", async () => {
+  const bucket = new SimulatedBucket();
+  let isDown: boolean | undefined;
+  await using stale = await fill(bucket, 6, 4, async ({ key, method }, send) => {
+    if (isDown) throw new BackendError("unavailable", "down", { retryable: false });
+    if (method === "create" && key === commitKey(5)) isDown ??= true;
+    return send();
+  });
+  bucket.objects.delete(commitKey(5));
+  const damaged = new Map(bucket.objects);
+  await failure(stale.apply("native", body("first")));
+
+  // Until then, nothing tells its commit from one after a restore.
+  const warned = once(process, "warning");
+  await (await bucket.open()).close();
+  expect((await warned)[0]).toMatchObject({ code: "ENGENHO_STRAY_COMMIT" });
+  isDown = false;
+  await failure(stale.apply("native", body("second")));
+  expect(bucket.objects).toEqual(damaged);
+});
 
 test("a writer keeps its commit if another has built on it before the loss", async () => {
   const bucket = new SimulatedBucket();
