@@ -38,7 +38,8 @@ export const forget: Command = {
       });
       if (decision.answer === "refuse") report(describeRest(parts, decision, args));
       else
-        for (const one of accepted ?? []) report(`forgot ${argumentFor(one)}: this ${lossOf(one)}`);
+        for (const one of accepted ?? [])
+          report(`forgot ${argumentFor(one)}: this ${lossOf(one, decision)}`);
     } catch (error) {
       throw withLockAdvice(error, "stop the server first");
     } finally {

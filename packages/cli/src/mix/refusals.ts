@@ -25,7 +25,7 @@ export function describeProblems(parts: Parts, decision: Decision): string {
   const actions = problems.flatMap((one) => preparationFor(one) ?? []);
   const accepted = problems.flatMap((one) => argumentFor(one) ?? []);
   if (accepted.length > 0) {
-    const losses = problems.flatMap((one) => lossOf(one) ?? []).join(", and ");
+    const losses = problems.flatMap((one) => lossOf(one, decision) ?? []).join(", and ");
     actions.push(`run ${forgetCommand(parts, accepted)}, which ${losses}`);
   }
   if (actions.length > 0) clauses.push(`to go on anyway, ${actions.join(", then ")}`);
@@ -50,14 +50,15 @@ export function originalOf({ part, store }: Match): string {
 }
 
 /** What `engenho forget` gives up for a problem. */
-export function lossOf(problem: Problem): string | undefined {
+export function lossOf(problem: Problem, { sparesOriginals }: Decision): string | undefined {
   switch (problem.code) {
     case "missing":
       return `gives up the resources of ${problem.match.part.address}, so that a garbage collector deletes what only they owned`;
     case "old":
     case "copy": {
       const { match } = problem;
-      const original = match.original ? ` and makes ${originalOf(match)} an old copy` : "";
+      const scope = sparesOriginals ? " for this file's directories, without writing to it" : "";
+      const original = match.original ? ` and makes ${originalOf(match)} an old copy${scope}` : "";
       return `gives up every change since the copy ${match.store?.address} was made${original}`;
     }
     case "taken":

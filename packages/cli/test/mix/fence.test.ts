@@ -280,6 +280,18 @@ test("a restore drill on a second host leaves a running original alone", async (
   expect(await shownBy(first)).toEqual({ [login]: 1, [settings]: 3 });
 });
 
+test("a drill whose directory is older than the last change leaves the original alone", async () => {
+  const { file, snapshot } = await mixWith(routing(["Secret"], "vol:dir"));
+  volumes.set(onHost("vol:dir", "drill"), copyOf(volumes.get("vol:dir")));
+  const production = file(routing(["Secret", "Pod"], "vol:dir"));
+  await run(["serve", production]);
+  volumes.set("vol:dump", copyOf(volumes.get("vol:one")));
+  const drill = file(routing(["Secret"], "vol:dir", "vol:dump"));
+  const args = ["restore", drill, snapshot({ [login]: 9 }), "--replace"];
+  expect(await run(args, { HOST: "drill" })).toMatchObject(succeeded);
+  expect(await shownBy(production)).toEqual(stored);
+});
+
 test("a file that reverts a move on another host is told how to keep the resources", async () => {
   const { file } = await mixWith(routing(["Secret"], "vol:dir"));
   const { output } = await run(["serve", file({ otherwise: "vol:one" })]);

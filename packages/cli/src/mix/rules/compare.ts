@@ -51,6 +51,11 @@ export interface Comparison extends Pick<Facts, "file" | "conflicts"> {
   readonly hasMisplaced: boolean;
   /** False if the lock of a directory keeps every other process out of the mix. */
   readonly isShared: boolean;
+  /**
+   * Whether a part is a directory without an original elsewhere. It may be a copy at the same path
+   * on another host, so the originals of other parts may belong to a live mix.
+   */
+  readonly sparesOriginals: boolean;
 }
 
 /** @param nonce Makes the ids of new parts. */
@@ -88,6 +93,7 @@ export function compare(facts: Facts, nonce: string): Comparison {
     changesRoutes: layout !== undefined && !isDeepStrictEqual(routes, layout.routes),
     hasMisplaced: stores.some(({ hasMisplaced }) => hasMisplaced),
     isShared: !isLocked && members.some(({ store, match }) => store.isShared || match?.original),
+    sparesOriginals: matches.some(({ store, original }) => store?.isShared === false && !original),
   };
 }
 

@@ -210,10 +210,9 @@ class Planner {
 
   /** Makes the original of a copy an old copy, unless another process writes to it meanwhile. */
   #release({ store: copy, original, fault }: Match): readonly Step[] {
-    const { layout, isShared } = this.#comparison;
-    // The new stamp of a locked part already makes the original an old copy. That part may itself
-    // be a copy, at the same path on another host, and the original then belongs to a live mix.
-    if (!isShared) return [];
+    const { layout, sparesOriginals } = this.#comparison;
+    // The new stamp of a directory already makes the original an old copy, wherever both are used.
+    if (sparesOriginals) return [];
     if (typeof original !== "object" || copy === undefined || layout === undefined) return [];
     const { store } = original;
     const membership = membershipOf(store, layout) as Membership;
