@@ -7,7 +7,12 @@ import subject from "./fixtures/killed/shared-file.ts";
 import { runAll } from "./support/fake-backend.ts";
 
 const suite = selectRequirements(requirements, { filter: "CONC-018" });
-const options = { quick: true, timeoutMs: 30_000, repeatFailures: false };
+const options = {
+  quick: true,
+  timeoutMs: 30_000,
+  repeatFailures: false,
+  measureSlowness: () => undefined,
+};
 
 afterEach(() => void vi.unstubAllEnvs());
 
@@ -15,6 +20,7 @@ test.each([
   ["makes no mistake", /^passed$/],
   ["creates what it has seen missing", /opened a new store.*open rejected with .*EEXIST/],
   ["checks the revision in its own process", /two processes both raised a counter/],
+  ["caches what it has read", /did not see the other processes' writes/],
   ["removes a common file when it closes", /closed it, close rejected with .*ENOENT/],
 ])("a store that %s", async (mistake, result) => {
   vi.stubEnv("MISTAKE", mistake);

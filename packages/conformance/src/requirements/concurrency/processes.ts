@@ -1,10 +1,12 @@
 /** CONC-018: several processes go through the whole life of a shared store at once. */
 
 import { assertResolves, fail } from "../../checks/assertions.ts";
-import { counterName, type Step } from "../../checks/processes/messages.ts";
+import { counterName, type Step, type StepsResult } from "../../checks/processes/messages.ts";
 import { type Racer, startRacer } from "../../checks/processes/racer.ts";
+import { wait } from "../../checks/scenarios/pause.ts";
 import { isQuick } from "../../stores/check-settings.ts";
 import { type Context, type Store, withOwnStores } from "../../stores/context.ts";
+import { hitLimit, resultTimeoutMs } from "../../stores/timing/result-timeout.ts";
 import { allOf } from "../applicability.ts";
 import { concurrencyMust } from "../chapters.ts";
 import { declares, hasHook, hasSource, isDurable, supportsPreconditions } from "../conditions.ts";
@@ -15,7 +17,7 @@ export const processRequirements: readonly Requirement[] = [
   concurrencyMust({
     id: "CONC-018",
     title:
-      "Several processes can create, open, write and close a `shared` store at the same time. Their calls fail only with `conflict`, and no acknowledged write is lost.",
+      "Several processes can create, open, write and close a `shared` store at the same time. Their calls fail only with `conflict`, each sees the others' writes, and no acknowledged write is lost.",
     why: "Replicas start together and write together. Handles in one process cannot show that, because synchronous calls never overlap there.",
     fix: "Take the write lock before a transaction's first read, as `BEGIN IMMEDIATE` does in SQLite, and wait for a lock that another process holds. Create the store in a way that two processes can do at once. Keep no lock or counter in memory.",
     cost: "slow",
@@ -34,6 +36,9 @@ export const processRequirements: readonly Requirement[] = [
 
 const processes = 3;
 const attempts = 3;
+
+/** Reads may lag behind the writes of other handles. */
+const pauseMs = 250;
 
 async function processesShareAStore(context: Context): Promise<void> {
   // The handles of a server's client also overlap in one process, and each call costs requests.
@@ -78,6 +83,11 @@ async function checkLife(store: Store, racers: readonly Racer[]): Promise<void> 
   await round("wrote to one store, and one closed it and opened it again", (racer) =>
     racer === 0 ? [close, open(false), write(racer)] : [write(racer), write(racer)],
   );
+  for (const [number, racer] of racers.entries()) {
+    const { increments: raised, ownValue } = await incrementAlone(racer, `own-${number}`);
+    increments.push(...raised);
+    expected.set(`own-${number}`, `${ownValue}`);
+  }
   await round("wrote to one store and closed it", (racer) => [write(racer), close]);
 
   const what = `after ${processes} processes had used the store at once`;
@@ -91,4 +101,17 @@ async function checkLife(store: Store, racers: readonly Racer[]): Promise<void> 
     const actual = found.has(name) ? `has the value ${found.get(name)}` : "is missing";
     fail(`${what}, ${name} ${actual}, although ${value} was acknowledged last`);
   }
+}
+
+/** A process that never sees the others' writes gets only conflicts, which a race would excuse. */
+async function incrementAlone(racer: Racer, ownName: string): Promise<StepsResult> {
+  const limitMs = resultTimeoutMs();
+  for (let waitedMs = 0; waitedMs < limitMs; waitedMs += pauseMs) {
+    const step: Step = { do: "write", ownName, attempts: 1 };
+    const result = await racer.run([step], "the other processes were idle");
+    if (result.increments.length > 0) return result;
+    await wait(pauseMs);
+  }
+  const problem = "a process did not see the other processes' writes, and got only conflicts";
+  return hitLimit(`${problem} while they were idle`, limitMs);
 }
