@@ -125,6 +125,26 @@ describe("from the directory above a plugin's package", () => {
   });
 });
 
+test("a tsconfig for tests does not take the decorators from the package's source", async () => {
+  const directory = await write({
+    "tsconfig.json": JSON.stringify({ compilerOptions: decorators, include: ["src"] }),
+    "src/plugin.ts": plugin + decorated,
+    "test/tsconfig.json": '{ "extends": "../tsconfig.json", "include": ["."] }',
+    "test/plugin.ts": 'export { plugin } from "../src/plugin.ts";',
+  });
+  const args = [bin, "mine:x", "--backend", "mine=./test/plugin.ts", "--filter", "CORE-100"];
+  const { code, output } = await runCommand(process.execPath, args, directory, environment);
+  expect(code, output).toBe(0);
+});
+
+test("a plugin that changes the working directory passes in workers and children", async () => {
+  const moving = 'process.chdir("pkg");';
+  const directory = await write({ "pkg/src/plugin.ts": moving + plugin });
+  const args = [...argumentsFor("CORE-100,DUR-002"), "--workers", "2"];
+  const { code, output } = await runCommand(process.execPath, args, directory, environment);
+  expect(code, output).toBe(0);
+});
+
 test.each<[string, Files, RegExp]>([
   [
     "an error without a message",

@@ -15,6 +15,7 @@ test.each([
   ["new directory on import", "module", "DUR-002,DUR-027", otherStore],
   ["wipes on import", "module", "DUR-001", otherStore],
   ["scratch of each process", "address", "DUR-001", /testing\.scratch\(\) returns another address/],
+  ["location of each process", "address", "DUR-001", otherStore],
   ["throws in a child", "module", "DUR-002", /no test runner here; .* without vitest/],
   ["exits in a child", "module", "DUR-026", /cannot import the subject: the process ended \(3\)/],
   ["waits in a child", "module", "DUR-002", /cannot import the subject: the process ended/],

@@ -131,6 +131,7 @@ test.each<(name: string, count: number) => string>([
   (name, count) => `value of ${count} bytes is too large for ${name}`,
   (name) => `cannot store ConfigMap/default/${name}: no space`,
   (name) => `Duplicate entry '${name}' for key 'PRIMARY'`,
+  (name, count) => `HTTP 413: ${JSON.stringify({ error: `"${name}" is too long`, count })}`,
   (_, count) => `violates check constraint "conformance_${count}af_size_check"`,
 ])("one error has one fingerprint, whatever its keys and numbers (%#)", (messageOf) => {
   const names = ["web", "large", "a", "size-200", "it's a name"];
@@ -144,6 +145,12 @@ test("errors differ by their words, their columns and their codes", () => {
     fingerprintFor("web", "Data too long for column 'envelope' at row 1"),
     fingerprintFor("web", "the query failed", "22001"),
     fingerprintFor("web", "the query failed", "23514"),
+    fingerprintFor("web", 'HTTP 400: {"error":"value too large"}'),
+    fingerprintFor("web", 'HTTP 400: {"error":"illegal key"}'),
+    fingerprintFor("web", "Request failed with status code 413"),
+    fingerprintFor("web", "Request failed with status code 409"),
+    fingerprintOf(Object.assign(new Error("failed"), { status: 413 })),
+    fingerprintOf(Object.assign(new Error("failed"), { status: 400 })),
   ];
   expect(new Set(all).size).toBe(all.length);
 });

@@ -96,6 +96,28 @@ export const otherPathMutants: readonly Mutant[] = [
     }),
   },
   {
+    id: "heavy-batch-is-unconditional",
+    title: "checks no precondition in a batch of many bytes",
+    breaks: ["CORE-125"],
+    says: /together with writes of other resources: exactly one of 2 should succeed/,
+    make: remote((inner, _handle, reached) => {
+      let batch: Transaction[] = [];
+      return {
+        async commit(transaction) {
+          const own = batch;
+          own.push(transaction);
+          await nextTurn();
+          batch = [];
+          const rows = own.flatMap(({ puts }) => puts);
+          const bytes = rows.reduce((sum, { envelope }) => sum + envelope.length, 0);
+          if (own.length === 1 || bytes < 4 * partBytes) return await inner.commit(transaction);
+          reached();
+          return await inner.commit({ ...transaction, condition: undefined });
+        },
+      };
+    }),
+  },
+  {
     id: "restore-exceeds-parameters",
     title: "restores with one statement, and so exceeds the server's limit on parameters",
     breaks: ["CORE-126"],

@@ -4,7 +4,7 @@ import { crc32 } from "node:zlib";
 import { BackendError, type ResourceRef } from "@engenho/sdk";
 
 /** Where clients put the server's own code. A generic `code` often comes with one of the others. */
-const codeFields = ["code", "errno", "errcode"];
+const codeFields = ["code", "errno", "errcode", "name", "status", "statusCode"];
 
 /** Timing decides which of these a broken connection gives. */
 const brokenConnection: ReadonlySet<unknown> = new Set([
@@ -30,6 +30,10 @@ const ambiguousWords: ReadonlySet<string> = new Set([
 const schemaName = /\b(column|constraint) ["'`](\w+)["'`]/gi;
 const quotedText = /(?<!\p{L})(["'`]).*\1(?!\p{L})/gu;
 
+/** An HTTP status, and the members of a JSON body that say what went wrong. */
+const httpStatus = /(?<=\b(?:HTTP|status|status code)\W{1,3})[1-5]\d\d\b/gi;
+const jsonReason = /"(?:error|message|code|reason)": ?"((?:[^"\\]|\\.){0,500})"/gi;
+
 /** Numbers, paths, encoded keys and the names of stores. */
 const variableText = /[\d/\\%]|conformance|.{40}/i;
 
@@ -42,12 +46,20 @@ const variableText = /[\d/\\%]|conformance|.{40}/i;
 export function fingerprintOf(error: unknown, ref?: ResourceRef): string {
   const codes = codeFields.map((field): unknown => Reflect.get(Object(error), field));
   const text = BackendError.is(error) ? error.reason : String(Object(error).message ?? error);
-  const facts = brokenConnection.has(codes[0]) ? [] : [...codes.map(String), ...wordsOf(text, ref)];
+  const facts = brokenConnection.has(codes[0]) ? [] : [...codes.map(String), ...factsIn(text, ref)];
   return crc32(facts.join(" ")).toString(16);
 }
 
-function wordsOf(message: string, ref: ResourceRef | undefined): Set<string> {
+function factsIn(message: string, ref: ResourceRef | undefined): readonly string[] {
   const [line = ""] = message.trim().split("\n", 1);
+  const reasons = [...message.matchAll(jsonReason)].map(([, text = ""]) =>
+    text.replaceAll('\\"', '"'),
+  );
+  const words = [line, ...reasons].flatMap((text) => [...wordsOf(text, ref)]);
+  return [...(line.match(httpStatus) ?? []), ...words];
+}
+
+function wordsOf(line: string, ref: ResourceRef | undefined): Set<string> {
   const keys = [ref?.name, ref?.namespace, ref?.kind].filter((key) => typeof key === "string");
   const unquoted = line
     .replaceAll(schemaName, (_, type: string, name: string) => `${type} ${withoutStore(name)}`)

@@ -32,8 +32,9 @@ export async function loadTargets(
   const targets: Target[] = [];
   for (const text of texts) {
     if (isAddress(text)) {
-      const subject = await addressSubject({ address: text, backends });
-      const address = await labelOf({ address: text, backends });
+      const source = { address: text, backends };
+      const subject = await addressSubject(source);
+      const address = await labelOf(source);
       if (address === text) revealAddress(text);
       targets.push({ subject, label: { address } });
     } else {

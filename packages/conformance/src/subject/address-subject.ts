@@ -8,6 +8,7 @@ import { errorLine } from "./error-line.ts";
 import { type AddressSubject, pluginModule } from "./package-of.ts";
 import { scratchSubject } from "./plugin-subject.ts";
 import { shownAddress } from "./shown-address.ts";
+import { notingDirectory } from "./start-directory.ts";
 import type { Subject } from "./subject.ts";
 import { type AddressSource, rememberSource } from "./subject-source.ts";
 
@@ -39,10 +40,18 @@ export async function labelOf(source: AddressSource): Promise<string> {
   return shownAddress(source.address, (await resolveAddress(source)).plugin.help);
 }
 
-async function resolveAddress({
-  address,
-  backends,
-}: AddressSource): Promise<ResolvedAddress & { readonly registry: PluginRegistry }> {
+type Resolved = ResolvedAddress & { readonly registry: PluginRegistry };
+
+/** A relative path in `--backend` means another file once the plugin has changed the directory. */
+const resolutions = new WeakMap<AddressSource, Resolved>();
+
+async function resolveAddress(source: AddressSource): Promise<Resolved> {
+  const resolved = resolutions.get(source) ?? (await notingDirectory(() => loadAddress(source)));
+  resolutions.set(source, resolved);
+  return resolved;
+}
+
+async function loadAddress({ address, backends }: AddressSource): Promise<Resolved> {
   try {
     const registry = new PluginRegistry({ backends, from: import.meta.url });
     return { ...(await registry.resolve(address)), registry };

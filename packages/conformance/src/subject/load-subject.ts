@@ -10,6 +10,7 @@ import { CannotRunError } from "./cannot-run-error.ts";
 import { errorLine } from "./error-line.ts";
 import { isEndpoint } from "./plugin-subject.ts";
 import { programSubject } from "./program/program-subject.ts";
+import { notingDirectory } from "./start-directory.ts";
 import type { Subject } from "./subject.ts";
 import { rememberSource, type SubjectSource } from "./subject-source.ts";
 
@@ -40,7 +41,9 @@ export async function loadSubject(path: string): Promise<Subject> {
 
 async function importModule(path: string, file: string): Promise<unknown> {
   try {
-    const module = await importUserModule(pathToFileURL(file).href, import.meta.url);
+    const module = await notingDirectory(() =>
+      importUserModule(pathToFileURL(file).href, import.meta.url),
+    );
     return defaultExport(module);
   } catch (error) {
     throw new ImportError(`${path}: cannot be imported: ${errorLine(error)}`, { cause: error });

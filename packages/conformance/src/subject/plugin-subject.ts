@@ -122,7 +122,7 @@ export async function scratchSubject(target: PluginTarget): Promise<PlacedSubjec
   return {
     name: scheme,
     [scratchDirectory]: directoryOf(one.key, oneAddress, "conformance-one"),
-    [scratchAddress]: oneAddress,
+    [scratchAddress]: one.private === true ? oneAddress : `${oneAddress} ${one.key}`,
     open,
     reopen: open,
     ...(one.private !== true && { openExisting: (context) => openScratch(context, false) }),

@@ -13,7 +13,7 @@ export interface StorePlace {
 /** A symbol, so that it survives `{ ...subject }` without being a hook. */
 export const scratchDirectory: unique symbol = Symbol.for("engenho.conformance.scratchDirectory");
 
-/** Like {@link scratchDirectory}, for the address of a scratch store with a fixed name. */
+/** Like {@link scratchDirectory}, for the address and key of a scratch store with a fixed name. */
 export const scratchAddress: unique symbol = Symbol.for("engenho.conformance.scratchAddress");
 
 /** A subject made from a plugin, whose scratch stores lie next to its address. */

@@ -25,11 +25,15 @@ interface Tsconfig {
 /** Undefined if the command has no get-tsconfig. It is called only if there is a choice. */
 export type LoadReader = () => Promise<TsconfigReader | undefined>;
 
-/** The first tsconfig.json in this directory or above it. */
-function nearestTsconfig(directory: string): string | undefined {
-  const path = join(directory, "tsconfig.json");
+/** The first file with this name in a directory or above it. */
+function nearest(name: string, directory: string): string | undefined {
+  const path = join(directory, name);
   if (existsSync(path)) return path;
-  return dirname(directory) === directory ? undefined : nearestTsconfig(dirname(directory));
+  return dirname(directory) === directory ? undefined : nearest(name, dirname(directory));
+}
+
+function nearestTsconfig(directory: string): string | undefined {
+  return nearest("tsconfig.json", directory);
 }
 
 /** The tsconfig that tsx takes by itself. */
@@ -51,7 +55,11 @@ export async function betterTsconfig(
   const reader = await loadReader();
   if (reader === undefined) return undefined;
   const ownSettings = settingsOf(reader, own, file);
-  const isComplete = settingsOf(reader, usual, file).every((each) => ownSettings.includes(each));
+  const usualSettings = settingsOf(reader, usual, file);
+  // One in a subfolder, such as `test`, would take the decorators from the package's other files.
+  const packageOf = (path = ""): string | undefined => nearest("package.json", dirname(path));
+  if (usualSettings.includes("decorators") && packageOf(own) === packageOf(usual)) return undefined;
+  const isComplete = usualSettings.every((each) => ownSettings.includes(each));
   return ownSettings.length > 0 && isComplete ? own : undefined;
 }
 

@@ -116,7 +116,7 @@ export const knownBugs: Readonly<Record<string, readonly string[]>> = {
   "CORE-122": ["loads its script for deletes once, although the server forgets it in a restart"],
   "CORE-123": ["lists objects after a key that lacks the store's prefix, and so from the start","takes a page that has only removed objects for the last one","omits the create-only condition when it uploads an object in parts","asks whether an object exists before an upload in parts, and not when it ends"],
   "CORE-124": ["validates a snapshot by restoring it"],
-  "CORE-125": ["checks no precondition when it stores a body in parts","restores only the first part of a large body"],
+  "CORE-125": ["checks no precondition when it stores a body in parts","restores only the first part of a large body","checks no precondition in a batch of many bytes"],
   "CORE-126": ["checks preconditions only in the first part of a batch that it splits","restores with one statement, and so exceeds the server's limit on parameters","reads only the first 10,000 changes of one commit from its log"],
   "WATCH-001": ["replays the present state in reverse order"],
   "WATCH-002": ["begins a watch of a namespace without resources with a reset"],

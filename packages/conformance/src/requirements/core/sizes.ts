@@ -3,6 +3,7 @@
 import {
   limitScenario,
   optional,
+  raceHeavyBatches,
   raceLargeBodies,
   restoreLargeSnapshot,
   watchAll,
@@ -41,6 +42,8 @@ export const sizeRequirements: readonly Requirement[] = [
       optional(watchAll()),
       writeLargeBody({ kiB: largeKiB }),
       optional(raceLargeBodies({ kiB: largeKiB })),
+      // Eight of these nearly fill the default batch of `batchWrites`.
+      optional(raceHeavyBatches({ kiB: 480 })),
     ),
   }),
   coreMust({

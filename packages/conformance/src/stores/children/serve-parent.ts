@@ -106,7 +106,8 @@ async function refusalOf(subject: Subject, target: Target): Promise<Refusal | un
   const { proof } = target;
   if ("scratchAddress" in proof) {
     if (scratchAddressOf(subject) === proof.scratchAddress) return undefined;
-    return { cause: "other-store", reason: "testing.scratch() returns another address there" };
+    const reason = "testing.scratch() returns another address there, or parse() another key";
+    return { cause: "other-store", reason };
   }
   const { directory, ref, format } = proof.marker;
   try {

@@ -3,6 +3,7 @@
 import { type ChildProcess, type IOType, spawn } from "node:child_process";
 import type { Readable, Writable } from "node:stream";
 import { fileURLToPath } from "node:url";
+import { startDirectory } from "../../subject/start-directory.ts";
 import { descriptors, encodeMessage, type Listener, readMessages } from "./channel.ts";
 import { childNodeOptions } from "./node-options.ts";
 
@@ -36,7 +37,7 @@ export function spawnNode<Request>(
   const [command, ...args] = [...wrapper, process.execPath, ...childNodeOptions(), path];
   const stdio: IOType[] = ["ignore", stdout, stderr, "pipe", "pipe"];
   if (hasCheckpoints) stdio.push("pipe");
-  const child = spawn(command, args, { stdio, detached: leadsGroup });
+  const child = spawn(command, args, { stdio, detached: leadsGroup, cwd: startDirectory() });
   // Without free descriptors there are no pipes, and the process emits an error.
   const pipes = child.stdio as readonly unknown[] | undefined;
   const replies = pipes?.[descriptors.toParent] as Readable | undefined;

@@ -43,7 +43,10 @@ export function recordSql(system: SqlSystem, record: CallRecord, handle: Handle)
       return intercept(connection, {
         async query(query, sql, values) {
           const statement = {
-            sql: withoutLiterals(sql),
+            // An author's own statement may have a secret in any syntax.
+            sql: system.session.includes(sql)
+              ? `${/\w*/.exec(sql.trim())?.[0]} …`
+              : withoutLiterals(sql),
             values: describeValues(values),
             hasBytes: values.some(types.isUint8Array),
           };
@@ -56,7 +59,7 @@ export function recordSql(system: SqlSystem, record: CallRecord, handle: Handle)
   });
 }
 
-/** A literal may be a manifest, or a secret in one of the author's `session` statements. */
+/** A literal may be a manifest. */
 function withoutLiterals(sql: string): string {
   const start = sql.slice(0, 4 * keptCharacters).replaceAll(/'[^']*'?|"[^"]*"?|\w{32,}/g, "…");
   const line = start.replaceAll(/\s+/g, " ").trim();

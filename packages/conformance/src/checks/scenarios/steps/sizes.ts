@@ -32,6 +32,8 @@ import { reopen } from "./reopening.ts";
 /** More than a database has in a small store. */
 const fewFiles = 50;
 
+const heavyWrites = 8;
+
 /** Replaces, refuses, restores and deletes a body of `kiB`, or the largest that is allowed. */
 export function writeLargeBody({ kiB }: { readonly kiB: number }): Step {
   return sizedStep(kiB, async (scenario, random, size) => {
@@ -98,6 +100,28 @@ export function raceLargeBodies({ kiB }: { readonly kiB: number }): Step {
     await race(`create a body of ${length} bytes`, [large(), large()]);
     await race("replace it by another of that size", [large(), large()]);
     await race("shrink and delete it", [scenario.bodies.fresh(random, ref), undefined]);
+  });
+}
+
+/** A batch can be large in bytes although it has few writes, and none of them is large. */
+export function raceHeavyBatches({ kiB }: { readonly kiB: number }): Step {
+  return sizedStep(kiB, async (scenario, random, size) => {
+    const refs = batchedRefs(scenario, heavyWrites);
+    if (!isShared(scenario)) return scenario.skipStep(needs.sharing);
+    if (!refs.every((ref) => hasEveryPrecondition(scenario, ref)))
+      return scenario.skipStep("a kind that supports preconditions");
+    scenario.record(
+      `two handles each create the same ${refs.length} resources of up to ${size} KiB at once`,
+    );
+    if (scenario.others.length === 0) await openSecondHandle(scenario);
+    const races = refs.map((ref) =>
+      scenario.handles.slice(0, 2).map((by) => {
+        const entry = scenario.bodies.ofSize(random, ref, largeLength(scenario, ref, size));
+        return { write: { ref, entry }, by };
+      }),
+    );
+    await raceWrites(scenario, races);
+    await verifyInEachHandle(scenario, refs);
   });
 }
 
