@@ -73,8 +73,8 @@ function reachableModules(
 /** The worker and child-process scripts that a module locates relative to its own URL. */
 function scriptsOf(text: string): readonly string[] {
   if (!text.includes("import.meta")) return [];
-  // The extension may be computed.
-  const paths = text.matchAll(/["`](\.\.?\/[\w./-]+?)(?:\.js"|\$\{)/g);
+  // The extension may be computed, or replaced when the script is started.
+  const paths = text.matchAll(/["`](\.\.?\/[\w./-]+?)(?:\.[jt]s"|\$\{)/g);
   return [...paths].map(([, path]) => `${path}.js`);
 }
 

@@ -72,6 +72,15 @@ for (const { name, plugin, server } of systems) {
       await expect(open("newer")).rejects.toThrow(/newer than the store's last write/);
     });
 
+    test("so is one whose entries have arrived before its row", async () => {
+      await using store = await open("early&poll=1h");
+      for (const id of ["a", "b"]) await put(store, id);
+      const backup = await backUp("early");
+      await store.delete({ kind: "ConfigMap", namespace: "default", name: "a" });
+      await backup.entries();
+      await expect(open("early")).rejects.toThrow(/has 2 entries of a store that had 1/);
+    });
+
     /** Opens a handle before the only entry of its store has arrived. */
     async function openTooEarly(id: string): Promise<StoreBackend> {
       await using first = await open(id);

@@ -44,9 +44,9 @@ export class WholeStore {
     const loaded = { position: head.position, olderEntries: entries.length - newer.length };
     // Both are normal if others have written during the load.
     if (newer.length > 0) await this.#checkNewer(session, newer);
-    if (loaded.olderEntries < (entryCountOf(head.commitId) ?? 0)) {
-      const { total, older, recorded = 0 } = await this.#count(session, loaded, head);
-      if (total < recorded) throw this.#incomplete(total, recorded);
+    if (loaded.olderEntries !== (entryCountOf(head.commitId) ?? loaded.olderEntries)) {
+      const { total, older, recorded = total } = await this.#count(session, loaded, head);
+      if (total !== recorded) throw this.#mismatch(total, recorded);
       if (older > loaded.olderEntries) throw restoring("entries have appeared during the load");
     }
     this.#loaded = loaded;
@@ -115,10 +115,14 @@ export class WholeStore {
     };
   }
 
-  #incomplete(total: number, recorded: number): Error {
+  #mismatch(total: number, recorded: number): Error {
     const accept = `UPDATE engenho_sql_stores SET commit_id = SUBSTR(commit_id, 1, 24) WHERE store_id = '${this.#store.id}'`;
+    const problem =
+      total < recorded
+        ? `the database has only ${total} of the store's ${recorded} entries`
+        : `the database has ${total} entries of a store that had ${recorded} at its last write`;
     return unavailable(
-      `the database has only ${total} of the store's ${recorded} entries: let the restore of its backup finish; only if you have deleted the others in SQL, run ${accept}`,
+      `${problem}: finish the restore of its backup; only if that has finished, or if you have changed the entries in SQL, run ${accept}`,
     );
   }
 }

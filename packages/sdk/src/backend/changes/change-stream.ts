@@ -339,7 +339,10 @@ export class ChangeStream {
     try {
       // Without `sync`, the target request is itself a load, and two loads must not overlap.
       await this.#targetRequest;
+      const restored = this.#restored;
       const load = new StagedLoad(await this.#reloader.load(connection), gap.reason);
+      // A load after a restore counts even at a lower position: the system may have lost it.
+      if (restored !== undefined && restored === this.#restored) this.#restored = load.position;
       this.#liveness.reloaded();
       if (load.position < this.#received) this.#waiters.isSuspended = true;
       // Without `sync`, the target comes from a second load. Some drivers restart their stream with
@@ -384,8 +387,6 @@ export class ChangeStream {
     const load = this.#staged;
     if (load === undefined || !load.isReady || this.#ending.signal.aborted) return;
     this.#staged = undefined;
-    // Even at a lower position, because the system may have lost the restore since.
-    this.#restored = undefined;
     this.#state.replace(load.content);
     this.#head.reset();
     const isOtherHistory = this.#waiters.isSuspended;

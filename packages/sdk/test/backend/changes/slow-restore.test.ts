@@ -83,3 +83,40 @@ test.for([
   await run.clock.move(150_000);
   expect(await count(run.store)).toBe(1);
 });
+
+test("a reload from before the restore does not end the outage", async () => {
+  const clock = new ManualClock();
+  const unused = (): Promise<never> => Promise.reject(new Error("not used"));
+  const [restoreBegan, isUp] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+  let loads = 0n;
+  async function* earlierEvents(signal: AbortSignal): AsyncGenerator<FeedEvent> {
+    await isUp.promise;
+    for (const position of [3n, 4n]) yield { type: "changes", position, changes: [] };
+    yield* silence(signal);
+  }
+  const driver: Driver = {
+    // The reload is at position 2. Without `sync`, a third load finds its target.
+    async load() {
+      if (++loads > 3n) throw new BackendError("unavailable", "no connection");
+      return { position: loads, entries: [], consistent: loads === 1n };
+    },
+    put: unused,
+    remove: unused,
+    async replaceAll() {
+      restoreBegan.resolve();
+      await delay(clock, 12_000);
+      return { position: 9n };
+    },
+    changes: async (from, signal) =>
+      from === 1n ? gapAfter(restoreBegan.promise) : earlierEvents(signal),
+    close: async () => {},
+  };
+  const store = await createBackend(driver, { name: "test", clock, closeTimeoutMs });
+  const restored = store.restore(await store.snapshot());
+  await clock.move(140_000);
+  await restored;
+  isUp.resolve();
+  await settle();
+  expect((await failure(count(store))).code).toBe("unavailable");
+  await closeInTime(store, clock);
+});
