@@ -137,6 +137,20 @@ test("a tsconfig for tests does not take the decorators from the package's sourc
   expect(code, output).toBe(0);
 });
 
+test("a package's tsconfig that adds nothing leaves its sibling the decorators", async () => {
+  const { code, output } = await run(
+    {
+      "tsconfig.json": tsconfig(decorators),
+      "pkg/package.json": '{ "type": "module" }',
+      "pkg/tsconfig.json": '{ "extends": "../tsconfig.json", "include": ["src"] }',
+      "pkg/src/plugin.ts": `import "../../sibling/row.ts";${plugin}`,
+      "sibling/row.ts": decorated,
+    },
+    "CORE-100",
+  );
+  expect(code, output).toBe(0);
+});
+
 test("a plugin that changes the working directory passes in workers and children", async () => {
   const moving = 'process.chdir("pkg");';
   const directory = await write({ "pkg/src/plugin.ts": moving + plugin });

@@ -292,6 +292,8 @@ export class Replica {
       if (!follows && stored !== commits[0]) return false;
       const commit = follows ? stored : this.#inPlaceOfStray(stored);
       if (!follows) this.lastStray = commit.position;
+      // The commit before it has been put back.
+      else if (this.lastStray === commit.position) this.lastStray = undefined;
       const changes = this.state.apply(commit);
       this.#changedAt = this.#requests.now();
       this.#observer?.applied(commit, changes);

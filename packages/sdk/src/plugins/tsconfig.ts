@@ -42,7 +42,7 @@ export function defaultTsconfig(): string | undefined {
 }
 
 /**
- * Returns the module's nearest tsconfig if it should replace the default one: it has aliases or
+ * Returns the module's nearest tsconfig if it should replace the default one: it adds aliases or
  * decorators, and lacks none of those of the default one, on which the module may rely.
  */
 export async function betterTsconfig(
@@ -60,7 +60,8 @@ export async function betterTsconfig(
   const packageOf = (path = ""): string | undefined => nearest("package.json", dirname(path));
   if (usualSettings.includes("decorators") && packageOf(own) === packageOf(usual)) return undefined;
   const isComplete = usualSettings.every((each) => ownSettings.includes(each));
-  return ownSettings.length > 0 && isComplete ? own : undefined;
+  const addsSome = ownSettings.some((each) => !usualSettings.includes(each));
+  return addsSome && isComplete ? own : undefined;
 }
 
 /** Says how the choice of a tsconfig, or a limit of tsx, may explain a failure to load. */

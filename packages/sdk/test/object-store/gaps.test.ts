@@ -3,7 +3,7 @@
 import { once } from "node:events";
 import { BackendError, type StoreBackend } from "@engenho/sdk";
 import fc from "fast-check";
-import { assert, expect, test } from "vitest";
+import { assert, expect, onTestFinished, test } from "vitest";
 import { body, failure, settle } from "../backend/support.ts";
 import { type Network, SimulatedBucket } from "./simulated-bucket.ts";
 
@@ -81,17 +81,27 @@ test("a writer that loses its connection in a gap leaves the gap when it is back
     if (method === "create" && key === commitKey(5)) isDown ??= true;
     return send();
   });
+  const whole = new Map(bucket.objects);
   bucket.objects.delete(commitKey(5));
   const damaged = new Map(bucket.objects);
   await failure(stale.apply("native", body("first")));
 
   // Until then, nothing tells its commit from one after a restore.
   const warned = once(process, "warning");
-  await (await bucket.open()).close();
+  await using reader = await bucket.open();
   expect((await warned)[0]).toMatchObject({ code: "ENGENHO_STRAY_COMMIT" });
   isDown = false;
   await failure(stale.apply("native", body("second")));
   expect(bucket.objects).toEqual(damaged);
+
+  bucket.objects = whole;
+  const warnings: string[] = [];
+  const note = ({ message }: Error) => void warnings.push(message);
+  process.on("warning", note);
+  onTestFinished(() => void process.off("warning", note));
+  await failure(reader.apply("native", body("third")));
+  await expect.poll(() => namesIn(reader)).toEqual(namesUpTo(6));
+  expect(warnings.join()).not.toContain(`${commitKey(6)} is ignored`);
 });
 
 test("a writer keeps its commit if another has built on it before the loss", async () => {

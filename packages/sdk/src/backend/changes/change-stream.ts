@@ -344,6 +344,8 @@ export class ChangeStream {
       // A load after a restore counts even at a lower position: the system may have lost it.
       if (restored !== undefined && restored === this.#restored) this.#restored = load.position;
       this.#liveness.reloaded();
+      // If the stream never gets there, this causes the load that decides.
+      if (this.#restored !== undefined) this.#liveness.expect(this.#restored);
       if (load.position < this.#received) this.#waiters.isSuspended = true;
       // Without `sync`, the target comes from a second load. Some drivers restart their stream with
       // a gap on every load, so after one such attempt the load is published as it is.

@@ -120,3 +120,32 @@ test("a reload from before the restore does not end the outage", async () => {
   expect((await failure(count(store))).code).toBe("unavailable");
   await closeInTime(store, clock);
 });
+
+test("a handle recovers if the system loses the restore during a slow reload", async () => {
+  const clock = new ManualClock();
+  const unused = (): Promise<never> => Promise.reject(new Error("not used"));
+  const committed = Promise.withResolvers<void>();
+  let loads = 0;
+  const driver: Driver = {
+    async load() {
+      if (++loads === 2) await delay(clock, 30_000);
+      return { position: loads === 1 ? 1n : 2n, entries: [], consistent: true };
+    },
+    put: unused,
+    remove: unused,
+    async replaceAll() {
+      await delay(clock, 6_000);
+      committed.resolve();
+      return { position: 9n };
+    },
+    changes: async (from, signal) => (from > 1n ? silence(signal) : gapAfter(committed.promise)),
+    close: async () => {},
+  };
+  const store = await createBackend(driver, { name: "test", clock, closeTimeoutMs });
+  const restored = Promise.allSettled([store.restore(await store.snapshot())]);
+  await settle();
+  await clock.move(200_000);
+  await restored;
+  expect(await count(store)).toBe(0);
+  await closeInTime(store, clock);
+});
