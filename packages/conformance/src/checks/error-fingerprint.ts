@@ -34,6 +34,9 @@ const quotedText = /(?<!\p{L})(["'`]).*\1(?!\p{L})/gu;
 const httpStatus = /(?<=\b(?:HTTP|status|status code)\W{1,3})[1-5]\d\d\b/gi;
 const jsonReason = /"(?:error|message|code|reason)": ?"((?:[^"\\]|\\.){0,500})"/gi;
 
+/** A backend that sets no `ref` on its errors may name the call itself: `apply Pod shop/web:`. */
+const callPrefix = /^(?:apply|get|list|delete|watch) [A-Z]\S*(?: \S+)?:/;
+
 /** Numbers, paths, encoded keys and the names of stores. */
 const variableText = /[\d/\\%]|conformance|.{40}/i;
 
@@ -62,6 +65,7 @@ function factsIn(message: string, ref: ResourceRef | undefined): readonly string
 function wordsOf(line: string, ref: ResourceRef | undefined): Set<string> {
   const keys = [ref?.name, ref?.namespace, ref?.kind].filter((key) => typeof key === "string");
   const unquoted = line
+    .replace(callPrefix, "")
     .replaceAll(schemaName, (_, type: string, name: string) => `${type} ${withoutStore(name)}`)
     .replaceAll(quotedText, " ");
   const words = keys
