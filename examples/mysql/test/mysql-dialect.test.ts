@@ -166,7 +166,8 @@ describe.skipIf(onMysql.server === undefined)("on a real MySQL", () => {
   });
 });
 
-describe.skipIf(!isSoak)("on a real MariaDB", () => {
+// Only the soak installs MariaDB.
+describe.each(isSoak ? ["MariaDB"] : [])("on a real %s", () => {
   test("a session waits for Galera's earlier writes before it reads", async () => {
     await using database = await startMysql(await findServer(mariadb));
     await database.sql(`USE shop; ${plugin.schemaSql}

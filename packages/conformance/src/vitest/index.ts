@@ -144,7 +144,10 @@ function declareRun(
     refuseFakeTimers();
     if (withoutModule.includes(requirement) && decides(describeRequirement(requirement)))
       refuseIfStrict(requirement, lacksModule);
-    if (!applying.includes(requirement)) skip(lacksModule);
+    if (!applying.includes(requirement)) {
+      Object.assign(task.meta, { notApplicable: true });
+      skip(lacksModule);
+    }
     await loop.confirm(requirement, signal);
     const { report, details, disturbance } = await loop.outcome(requirement);
     if (failsRun(report)) throw failure(report, details, subject, options);

@@ -17,5 +17,9 @@ export function reasonOf(error: unknown): string {
 /** The compiler's errors follow its first line, and each begins with a place. */
 function firstStatement(text: string): string {
   const [statement = ""] = text.trim().split(/(?<!:)\n(?!\S*:\d)/);
-  return statement.replaceAll(/\s*\n\s*/g, " ");
+  return statement
+    .split("\n")
+    .map((line) => line.trim())
+    .filter((line) => line !== "")
+    .join(" ");
 }

@@ -57,7 +57,8 @@ async function adviceFor(
   from: string,
 ): Promise<string | undefined> {
   // The compiler's errors have no code.
-  if (/Top-level await .* "cjs"/.test(reasonOf(error)))
+  const reason = reasonOf(error);
+  if (reason.includes("Top-level await") && reason.includes('"cjs"'))
     return 'end the name of that file with .mts, or set "type": "module" in package.json';
   const urls = [url, ...importers].filter(isOwnFile);
   const files = urls.map((each) => fileURLToPath(each));
