@@ -79,6 +79,8 @@ export interface SchemeStatus {
  * await using store = await location.open({ create: true, defaultNamespace: "default" });
  */
 export class PluginRegistry {
+  /** A relative path would mean another file once a plugin has changed the working directory. */
+  readonly #loaded = new Map<string, BackendPlugin>();
   readonly #options: PluginRegistryOptions;
   readonly #environment: Record<string, string | undefined>;
   readonly #named: ReadonlyMap<string, PluginOrigin>;
@@ -205,6 +207,10 @@ export class PluginRegistry {
   async #load(origin: PluginOrigin): Promise<BackendPlugin> {
     const imported = this.#imported(origin);
     if (typeof imported === "function") return imported();
-    return imported ?? (await loadPlugin(origin, this.#options.from));
+    if (imported !== undefined) return imported;
+    const key = `${origin.source} ${origin.module}`;
+    const plugin = this.#loaded.get(key) ?? (await loadPlugin(origin, this.#options.from));
+    this.#loaded.set(key, plugin);
+    return plugin;
   }
 }
