@@ -22,11 +22,12 @@ const maxLargeBytes = 2 ** 20;
 export async function fullDiskLosesNothing(context: Context): Promise<void> {
   const filled = await fillStore(context);
   const largest = Math.max(...[...filled.image.values()].map(({ bytes }) => bytes.length));
-  // Under the first limit, a few writes fit. Under the second, no file of that size can be copied.
-  const limits = [largest + 1.5 * longValue(context, 0).length, largest / 2];
-  let hasReachedLimit = false;
-  for (const limit of limits)
-    if (await checkLimit(context, filled, Math.ceil(limit / 512) * 512)) hasReachedLimit = true;
+  const valueBytes = longValue(context, 0).length;
+  // Under this limit, a few writes fit.
+  let hasReachedLimit = await checkLimit(context, filled, largest + 1.5 * valueBytes);
+  // Under this one, a file of many resources cannot be copied, as a compaction would.
+  if (!hasReachedLimit || largest > 2 * valueBytes)
+    hasReachedLimit = (await checkLimit(context, filled, largest / 2)) || hasReachedLimit;
   if (!hasReachedLimit)
     context.notApplicable("no write reached a limit on file size under which the subject loads");
 }
@@ -35,8 +36,9 @@ export async function fullDiskLosesNothing(context: Context): Promise<void> {
 async function checkLimit(
   context: Context,
   { store, state, image }: FilledStore,
-  limit: number,
+  bytes: number,
 ): Promise<boolean> {
+  const limit = Math.ceil(bytes / 512) * 512;
   const waves = wavesOf(context, limit);
   const calls = waves.map((wave) => wave.map((write) => callOf(store.backend, write)));
   await store.replaceFiles(image, "as before the child process");
