@@ -32,31 +32,34 @@ catalog:
   "@bufbuild/cel": ~0.6.2
   "@bufbuild/protobuf": ^2.17.0
   "@cdktf/hcl2json": 0.21.0
-  "@changesets/cli": 3.0.3
+  "@changesets/cli": 3.2.0
   "@grpc/grpc-js": ~1.14.7
   "@kubernetes/client-node": 2.0.2
-  "@noble/hashes": ^2.4.0
+  "@noble/hashes": ^2.5.1
+  # sdk-trace-node does not accept 1.10 yet.
   "@opentelemetry/api": 1.9.1
-  "@opentelemetry/sdk-trace-node": 2.12.0
+  "@opentelemetry/sdk-trace-node": 2.12.2
   "@types/node": 24.19.2
   "@types/pg": 8.23.1
-  "@types/ws": 8.18.1
+  "@types/ws": 8.18.2
   "@vitest/coverage-v8": 5.1.1
-  ajv: 8.17.1
+  ajv: 8.21.0
   axe-core: 4.14.1
   cbor-x: ~1.6.9
-  cborg: 6.1.5
+  cborg: 7.0.0
   classic-level: 3.0.0
-  dbus-native: ~0.16.1
+  dbus-native: ~0.16.3
   esbuild: 0.28.2
-  fast-check: ^4.10.2
+  # Version 5 draws other values from the same seed, so released replay commands would run other cases.
+  fast-check: ^4.11.1
+  # The Linux build of 1.6 calls fcntl64, which musl lacks, so file locks would not work on Alpine.
   fs-native-extensions: ~1.5.1
-  get-tsconfig: ^4.14.3
-  js-yaml: 5.6.0
-  keyv: 6.1.0
+  get-tsconfig: ^4.14.8
+  js-yaml: 5.6.1
+  keyv: 6.2.0
   knip: 6.44.2
   libxml2-wasm: 0.7.2
-  lmdb: 3.5.6
+  lmdb: 3.5.9
   memory-level: 3.1.0
   micromark: 4.0.3
   micromark-extension-gfm: 3.0.0
@@ -66,13 +69,13 @@ catalog:
   oxlint: 1.94.0
   oxlint-tsgolint: 7.0.2007
   pg: ~8.23.1
-  playwright-core: 1.65.1
+  playwright-core: 1.66.1
   pnpm: 12.21.0
   publint: 0.3.25
-  re2js: ^2.10.0
+  re2js: ^2.12.0
   redos-detector: 6.1.4
-  rolldown: 1.2.19
-  tsx: ^4.23.15
+  rolldown: 1.6.0
+  tsx: ^4.23.16
   typedoc: 0.28.20
   typescript: 7.0.2
   unstorage: 1.17.6
