@@ -1,5 +1,6 @@
 /** Mutants of drivers that talk to a server. More are in ../reported. */
 
+import { setImmediate as nextTurn } from "node:timers/promises";
 import { BackendError, compareReferences } from "@engenho/sdk";
 import type { Subject } from "@engenho/conformance";
 import type { Mutant, Reached } from "../mutant.ts";
@@ -7,6 +8,12 @@ import { followed } from "../subjects/followed-memory.ts";
 import { pageSize } from "../subjects/remote/driver.ts";
 import type { StoredRow } from "../subjects/remote/server.ts";
 import { remote, remoteSubject } from "../subjects/remote/subject.ts";
+
+/**
+ * The store takes one more turn to open after its stream has started. On a busy machine, a timer
+ * could expire during that turn, before any caller can close the store.
+ */
+const turnsBeforeListening = 2;
 
 export const serverMutants: readonly Mutant[] = [
   {
@@ -98,10 +105,12 @@ export const serverMutants: readonly Mutant[] = [
         driver: {
           async changes(from, signal) {
             const late = new AbortController();
-            setTimeout(() => {
+            const listenLate = async (): Promise<void> => {
+              for (let turn = 0; turn < turnsBeforeListening; turn++) await nextTurn();
               if (signal.aborted) reached();
               signal.addEventListener("abort", () => late.abort());
-            }, 20);
+            };
+            void listenLate();
             return await inner.changes(from, late.signal);
           },
         },

@@ -127,7 +127,7 @@ function writesBehind(disk: Disk, reached: Reached): Partial<Driver> {
   const waiting = new Map<string, StoredEntry | undefined>();
   let timer: NodeJS.Timeout | undefined;
   const flush = (): void => {
-    clearTimeout(timer);
+    clearInterval(timer);
     timer = undefined;
     for (const [key, entry] of waiting) {
       if (entry === undefined) disk.delete(key);
@@ -138,7 +138,11 @@ function writesBehind(disk: Disk, reached: Reached): Partial<Driver> {
   const later = (ref: ResourceRef, entry: StoredEntry | undefined): void => {
     reached();
     waiting.set(referenceKey(ref), entry);
-    timer ??= setTimeout(flush, 100);
+    // Counted in ticks, so that one slow turn on a busy machine does not flush before the crash.
+    let ticks = 0;
+    timer ??= setInterval(() => {
+      if (++ticks === 20) flush();
+    }, 5);
   };
   return {
     load: async () => {

@@ -12,6 +12,12 @@ async function aborted(signal: AbortSignal): Promise<void> {
 /** The SDK restarts a stream that stalls. This makes it do so in a second instead of ten. */
 const impatient = { feedTimeoutMs: 1_000 };
 
+/**
+ * Each lost subscription stalls a handle for `feedTimeoutMs`, and the sweeps break its connection
+ * hundreds of times, which would take minutes. EXT-016 needs two stalls in a row.
+ */
+const mostLostSubscriptions = 4;
+
 export const followingMutants: readonly Mutant[] = [
   {
     id: "compaction-not-checked",
@@ -118,19 +124,21 @@ export const followingMutants: readonly Mutant[] = [
     title: "loses its subscription with its connection, and never notices",
     source: "https://github.com/pg-nano/pg-nano/issues/5",
     breaks: ["EXT-016"],
-    make: remote(
-      (inner, _handle, reached) => ({
+    make: remote((inner, _handle, reached) => {
+      let losses = 0;
+      return {
         async *follow(from, signal) {
           try {
             yield* inner.follow(from, signal);
-          } catch {
-            if (!signal.aborted) reached();
+          } catch (error) {
+            if (signal.aborted) return;
+            if (++losses > mostLostSubscriptions) throw error;
+            reached();
             await aborted(signal);
           }
         },
-      }),
-      impatient,
-    ),
+      };
+    }, impatient),
   },
   {
     id: "bound-to-old-connection",
