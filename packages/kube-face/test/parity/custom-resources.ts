@@ -149,6 +149,13 @@ const cases: Readonly<Record<string, readonly [object, unknown, unknown, string]
     "the rule failed",
   ],
   hostname: [{ ...string, format: "hostname" }, "a.example", "10.0.0.1", "of type hostname"],
+  longName: [{ ...string, format: "k8s-long-name" }, "a".repeat(253), "a".repeat(254), "long-name"],
+  shortName: [
+    { ...string, format: "k8s-short-name" },
+    "a".repeat(63),
+    "a".repeat(64),
+    "short-name",
+  ],
   isbn: [{ ...string, format: "isbn" }, "0-321-75104-3", "0-321-75104-4", "of type isbn"],
   card: [{ ...string, format: "creditcard" }, "4111111111111111", "4111111111111112", "creditcard"],
   int64: [{ ...integer, format: "int32" }, 2 ** 31, 1e19, "must be of type integer"],

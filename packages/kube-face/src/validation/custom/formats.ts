@@ -82,7 +82,8 @@ function uuid(version: string, variant = "[0-9a-f]"): Test {
   return matching(new RegExp(pattern, "i"));
 }
 
-const dnsLabel = /^[a-z0-9](?:[-a-z0-9]{0,61}[a-z0-9])?$/;
+/** Kubernetes limits the length of a whole name, and not that of each label in it. */
+const isLabel = matching(/^[a-z0-9](?:[-a-z0-9]*[a-z0-9])?$/);
 
 /** Keyed by the format's name without dashes, as Kubernetes looks it up. */
 const formats = new Map<string, Test>([
@@ -101,8 +102,8 @@ const formats = new Map<string, Test>([
   ["isbn", (text) => isIsbn10(text) || isIsbn13(text)],
   ["isbn10", isIsbn10],
   ["isbn13", isIsbn13],
-  ["k8slongname", (text) => text.length <= 253 && text.split(".").every(matching(dnsLabel))],
-  ["k8sshortname", matching(dnsLabel)],
+  ["k8slongname", (text) => text.length <= 253 && text.split(".").every(isLabel)],
+  ["k8sshortname", (text) => text.length <= 63 && isLabel(text)],
   ["mac", isMac],
   ["rgbcolor", isRgbColor],
   ["ssn", matching(/^\d{3}[- ]\d{2}[- ]\d{4}$/)],
