@@ -27,11 +27,11 @@ test.for(["a directory", "a mix"])("get and apply on %s", async (type) => {
 
   const parse = vi.spyOn(JSON, "parse");
   onTestFinished(() => parse.mockRestore());
+  const parsedFillers = () => parse.mock.calls.filter(([text]) => /"padding"/.test(text)).length;
   const run = async (...args: readonly string[]): Promise<string> => {
     parse.mockClear();
     const { stdout, stderr } = await engenho(...args, "-s", address);
-    const parsed = parse.mock.calls.filter(([text]) => /"padding"/.test(text));
-    expect(parsed.length).toBeLessThan(count / 2);
+    expect(parsedFillers()).toBeLessThan(count / 2);
     return stdout + stderr;
   };
   const apply = async (manifest: string) =>
@@ -42,5 +42,9 @@ test.for(["a directory", "a mix"])("get and apply on %s", async (type) => {
   expect(await run("get", "cm/one", "-n", "shop", "-o", "yaml")).toContain("colour: red");
   expect(await run("get", "cm", "filler-98", "filler-99")).toMatch(/filler-98.*\nfiller-99/);
   expect(await run("get", "cm", "one")).toContain("not found");
+
+  // A list must exceed the bound. Otherwise the spy does not see the parser, and proves nothing.
+  parse.mockClear();
   expect((await names("cm", address)).split("\n")).toHaveLength(count + 1);
+  expect(parsedFillers()).toBeGreaterThanOrEqual(count);
 });
