@@ -68,3 +68,15 @@ test.each([
   const { status, output } = spawnSync(process.execPath, args, { encoding: "utf8" });
   expect(status, output.join("")).toBe(expected);
 });
+
+test.for([
+  { args: ["memory:", "--no-such-option"], expected: 2 },
+  { args: ["memory:", "--seed", "many"], expected: 2 },
+  { args: ["list", "--no-such-option"], expected: 2 },
+  { args: ["./missing.ts"], expected: 1 },
+  { args: ["--", "./missing.ts"], expected: 1 },
+])("engenho test $args exits with $expected", ({ args, expected }) => {
+  const command = [join(import.meta.dirname, "../src/bin.ts"), "test", ...args];
+  const { status, stderr } = spawnSync(process.execPath, command, { encoding: "utf8" });
+  expect(status, stderr).toBe(expected);
+});

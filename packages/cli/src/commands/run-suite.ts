@@ -55,9 +55,29 @@ export const runSuite: Command = {
     void untilInterrupted().then(() => child.kill());
     const [status] = await once(child, "exit");
     if (status === 1) throw new Findings("the suite found failures");
+    if (status === 2 && (await refusesOptions(program, args, env)))
+      throw new UsageError("the command line is invalid");
     if (status !== 0) throw new Error("the suite did not finish");
   },
 };
+
+/**
+ * The suite exits with 2 both for an invalid option and for a run that broke off. With `--help`, it
+ * checks its options and runs nothing, which tells the two apart in any version of the suite.
+ */
+async function refusesOptions(
+  program: string,
+  args: readonly string[],
+  env: NodeJS.ProcessEnv,
+): Promise<boolean> {
+  const options = args.includes("--") ? args.slice(0, args.indexOf("--")) : args;
+  const child = spawn(process.execPath, [...process.execArgv, program, ...options, "--help"], {
+    stdio: "ignore",
+    env,
+  });
+  const [status] = await once(child, "exit");
+  return status === 2;
+}
 
 /** The suite cannot read cluster files, so each becomes an address of a plugin that can. */
 async function withMixes(
