@@ -1,6 +1,7 @@
 /**
  * The TLS set-ups that kubectl, etcdctl and nomad accept, on every supported Node. The servers are
- * real, behind listeners that end TLS with the certificate of each set-up.
+ * real, behind listeners that end TLS with the certificate of each set-up. MySQL starts TLS inside
+ * its own protocol, so it has the certificate itself.
  */
 
 import { once } from "node:events";
@@ -116,6 +117,18 @@ console.log(JSON.stringify(Object.fromEntries(await Promise.all(results))));
 const etcd = await testbed.serverForTests(testbed.etcd);
 const apiserver = await testbed.serverForTests(testbed.kubeApiserver);
 const nomad = await testbed.serverForTests(testbed.nomad);
+const mysql = await testbed.serverForTests(testbed.mysql);
+
+const nodes = [
+  ["the oldest", oldestNode],
+  ["this", process.execPath],
+  ["the newest", newestNode],
+] as const;
+
+beforeAll(async () => {
+  await makeReleasedProject(directory, inject("packedPackages"));
+  fileWith("open.mjs", program);
+});
 
 /** Listens until the test ends, and returns the host and port. */
 async function listen(setUp: SetUp, upstream: URL, serverNames: Set<string>): Promise<string> {
@@ -146,8 +159,6 @@ describe.skipIf(!etcd || !apiserver || !nomad)("every set-up", () => {
   let cluster: testbed.Nomad;
   afterAll(() => Promise.all([plane?.close(), cluster?.close()]));
   beforeAll(async () => {
-    await makeReleasedProject(directory, inject("packedPackages"));
-    fileWith("open.mjs", program);
     plane = await testbed.startControlPlane({ server: apiserver, etcd });
     cluster = await testbed.startNomad({ server: nomad });
   });
@@ -176,11 +187,7 @@ describe.skipIf(!etcd || !apiserver || !nomad)("every set-up", () => {
     expect([...serverNames].filter((name) => !/^[a-z.]+$/.test(name))).toEqual([]);
   }
 
-  describe.each([
-    ["the oldest", oldestNode],
-    ["this", process.execPath],
-    ["the newest", newestNode],
-  ])("on %s Node", (_, node) => {
+  describe.each(nodes)("on %s Node", (_, node) => {
     test("works with etcdctl's variables", async () => {
       await expectResults(
         node,
@@ -242,6 +249,44 @@ describe.skipIf(!etcd || !apiserver || !nomad)("every set-up", () => {
         const KUBECONFIG = fileWith(`kubeconfig-${host.split(":")[1]}`, JSON.stringify(config));
         return { address: "kube:?kinds=ConfigMap&timeout=60s", environment: { KUBECONFIG } };
       });
+    });
+  });
+});
+
+// mysql2 gives Node no name for an IP address. Node then checks the certificate against the
+// socket's private `_host`, which the SDK sets.
+describe.skipIf(!mysql)("the login of a SQL plugin", () => {
+  if (!mysql) return;
+  let database: testbed.Mysql;
+  afterAll(() => database?.close());
+  beforeAll(async () => {
+    const hosts = "DNS:localhost,IP:192.0.2.1";
+    const { cert, key } = issue(directory, { name: "sql", issuer: root, hosts });
+    const settings = [`--ssl-ca=${root.cert}`, `--ssl-cert=${cert}`, `--ssl-key=${key}`];
+    database = await testbed.startMysql(mysql, settings);
+    const template = "node_modules/@engenho/conformance/templates/sql/src/plugin.ts";
+    copyFileSync(join(directory, template), join(directory, "sql-plugin.mts"));
+  });
+
+  test.for(nodes)("checks the certificate's name on %s Node", async ([, node]) => {
+    const storeAt = (host: string, parameters = ""): Store => ({
+      address: `my-backend://root@${host}:${database.port}/shop?tls&ca=${root.cert}${parameters}`,
+      environment: {},
+    });
+    const stores = {
+      "its name": storeAt("localhost"),
+      "its address as server name": storeAt("127.0.0.1", "&tlsServerName=192.0.2.1"),
+      "another address": storeAt("127.0.0.1"),
+      "another address as server name": storeAt("localhost", "&tlsServerName=192.0.2.2"),
+    };
+    const args = ["open.mjs", "./sql-plugin.mts", fileWith("stores.json", JSON.stringify(stores))];
+    const { code, output } = await runCommand(node, args, directory, {});
+    expect(code, output).toBe(0);
+    expect(JSON.parse(output)).toEqual({
+      "its name": "opened",
+      "its address as server name": "opened",
+      "another address": expect.stringMatching(otherHost),
+      "another address as server name": expect.stringMatching(otherHost),
     });
   });
 });
