@@ -13,8 +13,8 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 15
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
         with:
           node-version: 24
       - run: npm run check
@@ -24,8 +24,8 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 15
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
         with:
           node-version: "22.19"
       - run: CI=false npm test
@@ -42,21 +42,8 @@ jobs:
       image: node:22-bookworm
       options: --privileged --init --volume /dev:/dev --volume /mnt:/tmp
     steps:
-      - uses: actions/checkout@v4
-      # The testbed builds etcd and Kubernetes with Go, and installs other servers with micromamba.
-      - uses: actions/setup-go@v5
-        with:
-          go-version: stable
-          cache: false
-      - uses: mamba-org/setup-micromamba@v2
-        with:
-          init-shell: none
-      - uses: actions/cache@v4
-        with:
-          path: ~/.cache/engenho-testbed
-          key: testbed-${{ hashFiles('packages/testbed/**') }}
-          restore-keys: testbed-
-      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: actions/checkout@v6
+      - uses: ./.github/actions/testbed
       - run: .ci/run --shard=${{ matrix.shard }}/${{ strategy.job-total }}
 
   portable:
@@ -67,11 +54,13 @@ jobs:
     runs-on: ${{ matrix.os }}
     timeout-minutes: 45
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
         with:
           node-version: "22.19"
       - run: npm start
       - run: npm run engenho -- apply -f examples/shop --store ../my-cluster
+        # PowerShell can drop the "--", and npm would then take the flags as its own.
+        shell: bash
       - run: npm run pack
       - run: npm test
