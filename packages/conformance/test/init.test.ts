@@ -107,15 +107,13 @@ describe("conformance init", () => {
     });
   });
 
-  test.for(["map", "sql", "postgres"])(
-    "the workflow of %s makes one default run",
-    async (start) => {
-      await runHere(["init", place, "--name=new", "--from", start]);
-      const workflow = readFileSync(join(place, ".github/workflows/conformance.yml"), "utf8");
-      const runs = workflow.match(/npm (test|run conformance).*/g);
-      expect(runs).toEqual([expect.stringContaining(" --no-full ")]);
-    },
-  );
+  test.for([
+    ["python", "driver.py"],
+    ["go", "driver"],
+  ] as const)("--language %s prints the command for CI", async ([language, program]) => {
+    const { stdout } = await runHere(["init", place, "--language", language]);
+    expect(stdout).toContain(`--exec ${join(place, program)} --no-full --report reports`);
+  });
 
   test("--name gives a package in a directory of another name a scope", async () => {
     const directory = join(place, "packages/anything");

@@ -10,7 +10,7 @@ permissions:
 jobs:
   conformance:
     runs-on: ubuntu-latest
-    timeout-minutes: 20
+    timeout-minutes: 30
     strategy:
       fail-fast: false
       matrix:
@@ -27,16 +27,24 @@ jobs:
     env:
       TEST_ADDRESS: my-backend://root@127.0.0.1/test
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
         with:
           node-version: ${{ matrix.node }}
       # Needs a committed package-lock.json.
       - run: npm ci
       - run: npm run check
-      # GitHub sets CI=true, which would select the much longer --full.
-      - run: npm run conformance -- --no-full --report reports
-      - uses: actions/upload-artifact@v4
+      - name: Run the suite
+        # Less than the job's limit, which leaves time for the steps below.
+        timeout-minutes: 20
+        # A timeout or a cancellation signals only the step's own process. With exec and without npm,
+        # that is the suite, which then writes its report.
+        # GitHub sets CI=true, which would select the much longer --full.
+        run: exec node_modules/.bin/conformance ./conformance.ts --workers auto --no-full --report reports
+      - name: Show the summary
+        if: always()
+        run: if [ -f reports/conformance.md ]; then cat reports/conformance.md >> "$GITHUB_STEP_SUMMARY"; fi
+      - uses: actions/upload-artifact@v7
         if: always()
         with:
           name: conformance-node-${{ matrix.node }}

@@ -60,5 +60,8 @@ export async function scaffoldProgram(directory: string, name: string): Promise<
       : [`  (cd ${shellQuote(directory)} && ${language.build})`]),
     `  npx conformance --exec ${shellQuote(program)}`,
     `  npx engenho serve mine:./data --backend mine=${program}`,
+    "",
+    "In CI, install Node and the suite, run this as an ordinary user, and keep the folder reports:",
+    `  exec node_modules/.bin/conformance --exec ${shellQuote(program)} --no-full --report reports`,
   ];
 }
