@@ -14,7 +14,7 @@ function membersOf(name: string, source: string): string[] {
 }
 
 test.for([
-  { name: "Driver", source: "backend/driver.ts", page: "writing-a-backend.md" },
+  { name: "Driver", source: "backend/driver.ts", page: "drivers.md" },
   { name: "StoreBackend", source: "contract/store-backend.ts", page: "using-a-store.md" },
 ])("$page names every member of $name", ({ name, source, page }) => {
   const members = membersOf(name, read(`packages/sdk/src/${source}`));

@@ -1,5 +1,5 @@
 /**
- * Decides what a command may do with a cluster file and its stores. docs/mixing.md states the
+ * Decides what a command may do with a cluster file and its stores. docs/mix-rules.md states the
  * rules. Nothing in this folder reads a store or a clock.
  */
 
