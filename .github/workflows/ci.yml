@@ -64,3 +64,6 @@ jobs:
         shell: bash
       - run: npm run pack
       - run: npm test
+        # Leaves the static checks to their own job. typedoc refuses the paths that it gets on Windows.
+        env:
+          CI: "false"
