@@ -17,6 +17,9 @@ updates:
       # The types follow the Node that runs the tests.
       - dependency-name: "@types/node"
         update-types: ["version-update:semver-major"]
+      # Version 5 draws other values from a seed, which would change released replay commands.
+      - dependency-name: fast-check
+        update-types: ["version-update:semver-major"]
       # The API reference needs an older major version than the packages do.
       - dependency-name: typescript
         update-types: ["version-update:semver-major"]
