@@ -1,5 +1,6 @@
 /**
- * Runs ShellCheck on the Pod script and the files that it sources. Only CI requires the program.
+ * Runs ShellCheck on the Pod script and the files that it sources. Only CI on Linux requires the
+ * program, because GitHub's other runners lack it.
  */
 
 import { spawnSync } from "node:child_process";
@@ -13,5 +14,6 @@ if (error === undefined) {
 } else {
   console.error(`cannot run ShellCheck (${error.message}): install the package shellcheck`);
   const isMissing = (error as NodeJS.ErrnoException).code === "ENOENT";
-  process.exitCode = isMissing && process.env["CI"] !== "true" ? 0 : 1;
+  const isRequired = process.env["CI"] === "true" && process.platform === "linux";
+  process.exitCode = isMissing && !isRequired ? 0 : 1;
 }
