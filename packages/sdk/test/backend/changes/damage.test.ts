@@ -1,10 +1,10 @@
 /** Corruption reported by a change stream. */
 
-import type { FeedEvent } from "@engenho/sdk";
+import type { FeedEvent, Revision, StoreChange } from "@engenho/sdk";
 import { expect, test } from "vitest";
 import { body, failure, open, ref } from "../support.ts";
 import { SharedSystem, SystemDriver } from "./shared-system.ts";
-import { silence, until } from "./support.ts";
+import { silence, until, yielding } from "./support.ts";
 
 test("corruption with an unknown reference lasts until its location is reported as mended", async () => {
   const driver = new SystemDriver(new SharedSystem(), { hasSync: false });
@@ -46,4 +46,33 @@ test("a watch that resets onto a corrupt entry fails as a new watch would", asyn
   expect(await failure(backend.watch("Job", undefined, "native"))).toMatchObject({
     code: "corrupt",
   });
+});
+
+const damage: StoreChange = {
+  type: "damage",
+  damaged: { where: "a.cbor", reason: "not CBOR", known: { ...ref("a"), namespace: "default" } },
+};
+
+function put(envelope: Uint8Array): StoreChange {
+  return { type: "put", entry: { ref: ref("a"), envelope, revision: "1" as Revision } };
+}
+
+test.for<[string, StoreChange[], number]>([
+  ["damage", [damage], 1],
+  ["the same damage twice", [damage, damage], 1],
+  ["an unreadable entry", [put(Uint8Array.of(1, 2, 3))], 1],
+  ["damage that is then mended", [damage, { type: "mended", where: "a.cbor" }], 0],
+  ["damage that is then replaced", [damage, put(body("a"))], 0],
+  ["damage that is then removed", [damage, { type: "remove", ref: ref("a") }], 0],
+])("a load accounts for %s in the stream that overlaps it", async ([, changes, damaged]) => {
+  const driver = new SystemDriver(new SharedSystem());
+  await using backend = await open(
+    Object.assign(driver, {
+      load: async () => ({ position: 0n, entries: [] }),
+      sync: async () => 1n,
+      changes: async (_: bigint, signal: AbortSignal) =>
+        yielding([{ type: "changes", position: 1n, changes }], signal),
+    }),
+  );
+  expect(backend.diagnostics().counts.damaged).toBe(damaged);
 });
