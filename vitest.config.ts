@@ -2,16 +2,25 @@
  * Tests run from source, one project per package; reports/vitest.json holds the run's own counts.
  */
 
+import { globSync } from "node:fs";
 import { availableParallelism } from "node:os";
+import { relative } from "node:path";
 import { type TestProjectInlineConfiguration, defineConfig } from "vitest/config";
 import { PackagingFirst } from "./tools/tests/packaging-first.ts";
 import { QuickSummary } from "./tools/tests/quick-summary.ts";
+import { slowFiles } from "./tools/tests/slow-files.ts";
 import { SlowestFiles } from "./tools/tests/slowest-files.ts";
 
 type ProjectOptions = NonNullable<TestProjectInlineConfiguration["test"]>;
 
 /** Set by a plain `npm test`, which prints little unless a test fails. */
 const isQuick = process.env["QUICK"] === "true";
+
+/** Outside Linux, `npm test` names the portable files instead. */
+const leftOut =
+  isQuick && process.platform === "linux"
+    ? globSync(slowFiles, { cwd: import.meta.dirname, exclude: ["**/node_modules"] })
+    : [];
 
 const isSoak = process.env["SOAK"] === "true";
 
@@ -65,7 +74,11 @@ const onSystemd: ProjectOptions = {
 const projects: readonly TestProjectInlineConfiguration[] = [
   // Loading the SDK takes longer than most test files, so they share processes. Tests must undo
   // global changes.
-  project("packages/sdk", { ...mockable, setupFiles, isolate: false }),
+  ...sharingProcesses("packages/sdk", {
+    // These files load a module twice.
+    isolated: ["backend/async/next-turn", "backend/other-copy"],
+    ofIsolated: mockable,
+  }),
   // These run whole suites. In a shared process, the suite's code is compiled only once.
   project("packages/conformance", { testTimeout: hangsMs, isolate: false }),
   ...sharingProcesses("packages/backend-fs", {
@@ -139,9 +152,13 @@ export default defineConfig({
     sequence: { sequencer: PackagingFirst },
     reporters: isQuick ? ["minimal", new QuickSummary()] : ["default", "json", new SlowestFiles()],
     coverage: {
+      provider: "custom",
+      customProviderModule: `${import.meta.dirname}/tools/tests/coverage.ts`,
       include: ["**/src/**/*.ts"],
-      exclude: ["**/testbed/**", "**/templates/**"],
-      reporter: ["text-summary", "html"],
+      // Only vite loads `src/vitest`, so the provider cannot count it.
+      exclude: ["**/{testbed,templates,test}/**", "{bench,tests,tools}/**", "**/src/vitest/**"],
+      reporter: ["html", "json"],
+      reportOnFailure: true,
     },
     outputFile: { json: "reports/vitest.json" },
   },
@@ -186,6 +203,9 @@ function project(root: string, options: ProjectOptions = {}): TestProjectInlineC
   // The source condition, and those that Node has: vite's "module" leads to files for bundlers
   // only.
   const conditions = ["@engenho/source", "node", "development|production"];
+  const slow = leftOut
+    .filter((file) => file.startsWith(`${root}/`))
+    .map((file) => relative(root, file));
   return {
     root,
     resolve: { conditions },
@@ -205,7 +225,7 @@ function project(root: string, options: ProjectOptions = {}): TestProjectInlineC
       // The workers already use every core, so parallel garbage collection would not help.
       execArgv: ["--single-threaded-gc", "--min-semi-space-size=32"],
       ...options,
-      exclude: ["**/node_modules/**", "**/dist/**", ...(options.exclude ?? [])],
+      exclude: ["**/node_modules/**", "**/dist/**", ...slow, ...(options.exclude ?? [])],
     },
   };
 }

@@ -9,13 +9,15 @@ import { lockfileProblems } from "./lockfile-problems.ts";
 import { machinePathProblems } from "./machine-path-problems.ts";
 import { packageManifestProblems } from "./package-manifest-problems.ts";
 import { rootManifestProblems } from "./root-manifest-problems.ts";
+import { slowFileProblems } from "./slow-file-problems.ts";
 import { sourceFiles } from "./source-files.ts";
 
 const root = process.cwd();
 const machine = { checkout: root, home: homedir() };
+const paths = sourceFiles(root);
 const problems: string[] = [];
 
-for (const path of sourceFiles(root)) {
+for (const path of paths) {
   const text = readFileSync(path, "utf8");
   problems.push(...machinePathProblems(path, text, machine));
   problems.push(...commentWidthProblems(path, text));
@@ -26,6 +28,7 @@ for (const path of sourceFiles(root)) {
 }
 problems.push(...packageManifestProblems(root));
 problems.push(...rootManifestProblems(root));
+problems.push(...slowFileProblems(paths));
 problems.push(...lockfileProblems(readFileSync("pnpm-lock.yaml", "utf8")));
 
 for (const problem of problems) console.error(problem);

@@ -2,7 +2,6 @@
 
 import { spawnSync } from "node:child_process";
 import { tmpdir } from "node:os";
-import { quickFiles } from "../tests/quick-files.mjs";
 import { isAtLeast } from "./platform.mjs";
 
 /**
@@ -47,9 +46,6 @@ const PORTABLE_TESTS = [
 ];
 
 const isLinux = process.platform === "linux";
-
-/** The test files that run when none is named. */
-const defaultFiles = isLinux ? quickFiles : PORTABLE_TESTS;
 
 const TESTBED = "packages/testbed/src/cli/main.ts";
 
@@ -159,11 +155,13 @@ function quickTests() {
     ]),
     announce: "Running the quick conformance suite",
   };
+  // QUICK makes vitest.config.ts leave out the files of tools/tests/slow-files.ts.
+  const files = testFiles(isLinux ? [] : PORTABLE_TESTS);
   return [
     [conformance],
     // Interop needs subject files, and Windows has none for the directory.
     process.platform === "win32" ? [] : [interop],
-    [{ ...testFiles(defaultFiles), environment: { QUICK: "true" }, hasLastWord: true }],
+    [{ ...files, environment: { QUICK: "true" }, hasLastWord: true }],
   ];
 }
 
@@ -293,9 +291,7 @@ export const tasks = {
   "test-project": ([project, ...passedArguments]) => [
     [testFiles(["--project", `${project}*`, ...passedArguments])],
   ],
-  coverage: (passedArguments) => [
-    [testFiles([...(passedArguments.length > 0 ? passedArguments : defaultFiles), "--coverage"])],
-  ],
+  coverage: (passedArguments) => tests([...passedArguments, "--coverage"]),
   test: tests,
 };
 
