@@ -5,6 +5,9 @@ const secretName = /pass|pwd|secret|token|key|auth|cred|sig/i;
 /** The value of a switch such as `getServerKey=true`. Masking it would garble every message. */
 const switchValue = /^(?:true|false|yes|no|on|off|0|1)$/i;
 
+/** No letter or digit precedes, except that of an escape such as `\n`, `%20` or a colour. */
+const wordStart = String.raw`(?:(?<![a-z\d])|(?<=\\[nrt]|%[\da-fA-F]{2}|[[;]\d{1,3}m))`;
+
 /** What an access token has and a user name lacks: a long run of characters, or a UUID. */
 function isTokenLike(text: string): boolean {
   const hasRun = (separator: RegExp, length: number): boolean =>
@@ -50,12 +53,17 @@ function withoutSecrets(text: string, address: string): string {
   const credentials = splitUserInfo(address)?.secret ?? "";
   let redacted = text;
   for (const secret of secretsOf(address, credentials)) {
-    // A password such as "redis" would otherwise garble ordinary words.
-    const escaped = secret.replaceAll(/[$()*+.?[\\\]^{|}]/g, String.raw`\$&`);
-    redacted = redacted.replaceAll(new RegExp(`(?<![a-z\\d])${escaped}(?![a-z\\d])`, "g"), "***");
+    redacted = redacted.replaceAll(patternOf(secret), "***");
   }
   // Some systems take a password in place of the user name, so it stays masked inside a URL.
   return redacted.replaceAll(`//${credentials}@`, "//***@");
+}
+
+/** A password such as "redis" counts only as a whole word, or it would garble ordinary text. */
+function patternOf(secret: string): string | RegExp {
+  if (secret.length >= 8 && /[^a-z]/.test(secret)) return secret;
+  const escaped = secret.replaceAll(/[$()*+.?[\\\]^{|}]/g, String.raw`\$&`);
+  return new RegExp(`${wordStart}${escaped}(?![a-z\\d])`, "g");
 }
 
 function secretsOf(address: string, credentials: string): readonly string[] {
@@ -65,7 +73,20 @@ function secretsOf(address: string, credentials: string): readonly string[] {
   const secrets = [password, ...values.filter((value) => !switchValue.test(value))].filter(
     (secret) => secret !== "",
   );
-  return secrets.flatMap((secret) => [secret, decodedOrSame(secret)]);
+  return secrets.flatMap(spellingsOf);
+}
+
+/** A client may quote a secret decoded, encoded again, or inside a JSON or JavaScript string. */
+function spellingsOf(secret: string): readonly string[] {
+  const plain = decodedOrSame(secret);
+  const spellings = [
+    secret,
+    encodeURIComponent(plain.toWellFormed()),
+    JSON.stringify(plain).slice(1, -1),
+    plain.replaceAll("\\", "\\\\"),
+    plain,
+  ];
+  return [...new Set(spellings)];
 }
 
 function masked(split: Split | undefined): string | undefined {

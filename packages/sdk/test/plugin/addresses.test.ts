@@ -83,3 +83,11 @@ test.each(["postgres", "postgres:postgres"])("%s@ leaves the rest of its address
   const shown = "postgres://***@host/postgres/shop";
   expect(redactMessage(`${address} ${shown}`, address)).toBe(`${shown} ${shown}`);
 });
+
+test.for([
+  [String.raw`{"password":"a\"b$c"}`, '{"password":"***"}'],
+  ["login=app%20a%22b%24c", "login=app%20***"],
+  [String.raw`'app\na"b$c'`, String.raw`'app\n***'`],
+] as const)("a password that a client has escaped is masked in %s", ([message, masked]) => {
+  expect(redactMessage(message, "redis://app:a%22b$c@host")).toBe(masked);
+});
