@@ -49,8 +49,16 @@ const variableText = /[\d/\\%]|conformance|.{40}/i;
 export function fingerprintOf(error: unknown, ref?: ResourceRef): string {
   const codes = codeFields.map((field): unknown => Reflect.get(Object(error), field));
   const text = BackendError.is(error) ? error.reason : String(Object(error).message ?? error);
-  const facts = brokenConnection.has(codes[0]) ? [] : [...codes.map(String), ...factsIn(text, ref)];
+  const facts = brokenConnection.has(codes[0])
+    ? []
+    : [...codes.map(String), ...factsIn(endsOf(text), ref)];
   return crc32(facts.join(" ")).toString(16);
+}
+
+/** A message of megabytes would take seconds. The digit removes the words that the cuts split. */
+function endsOf(message: string): string {
+  const kept = 20_000;
+  return message.length > 2 * kept ? `${message.slice(0, kept)}0${message.slice(-kept)}` : message;
 }
 
 function factsIn(message: string, ref: ResourceRef | undefined): readonly string[] {

@@ -169,7 +169,8 @@ function captureOrigin(frames: number): { readonly stack?: string } {
 
 /** The places in a stack, innermost first: `file:///…/driver.ts:12:5`, `node:net:1105:8`. */
 export function stackFrames(stack: string): string[] {
-  return stack.split("\n").flatMap((line) => {
+  // A stack begins with the message, on which the pattern below could take quadratic time.
+  return (stack.match(/^ +at .*/gm) ?? []).flatMap((line) => {
     const place = /((?:file:|node:|\/|[A-Za-z]:\\)[^()]*:\d+:\d+)\)?$/.exec(line)?.[1];
     return place === undefined || place.replace(/:\d+:\d+$/, "").endsWith(ownFile) ? [] : [place];
   });
