@@ -81,6 +81,9 @@ catalogs:
     js-yaml:
       specifier: 5.6.1
       version: 5.6.1
+    junit2json:
+      specifier: 4.0.0
+      version: 4.0.0
     keyv:
       specifier: 6.2.0
       version: 6.2.0
@@ -619,6 +622,9 @@ importers:
       axe-core:
         specifier: 'catalog:'
         version: 4.14.1
+      junit2json:
+        specifier: 'catalog:'
+        version: 4.0.0
       libxml2-wasm:
         specifier: 'catalog:'
         version: 0.7.2
@@ -2286,6 +2292,9 @@ packages:
   '@types/ws@8.18.2':
     resolution: {integrity: sha512-67MQl+fpWKVTT1NYdnmo3U4sc/xPo/zQBncVnI74qmQa0z/b+1g6iYqNmGCPbxO+zz2aklb08a0oHfegiVd0/w==}
 
+  '@types/xml2js@0.4.14':
+    resolution: {integrity: sha512-4YnrRemBShWRO2QjvUin8ESA41rH+9nQGLUGZV/1IDhi3SL9OhdpNC/MrulTWuptXKwhx/aDxE7toV0f/ypIXQ==}
+
   '@typescript/typescript-aix-ppc64@7.0.2':
     resolution: {integrity: sha512-MTKKkWB7p/0E9xi1d1tHtZ5PiLkGEMIq88pK2CubZjOsLtYTLqhgIgi6zepFa+9GHZ6h05NMCkQxGKiPXMxXtQ==}
     engines: {node: '>=16.20.0'}
@@ -2983,6 +2992,10 @@ packages:
   jsonpath-plus@10.4.0:
     resolution: {integrity: sha512-T92WWatJXmhBbKsgH/0hl+jxjdXrifi5IKeMY02DWggRxX0UElcbVzPlmgLTbvsPeW1PasQ6xE2Q75stkhGbsA==}
     engines: {node: '>=18.0.0'}
+    hasBin: true
+
+  junit2json@4.0.0:
+    resolution: {integrity: sha512-dmdVW/Dqlismp0BeZfK4Gxw3QZ1pFmHL+a7iA0kUCI5DALryqlzzI6kVnzp2njib9yXuKvdR3rrg+6LkER3blA==}
     hasBin: true
 
   keyv@6.2.0:
@@ -5054,6 +5067,10 @@ snapshots:
     dependencies:
       '@types/node': 26.6.12
 
+  '@types/xml2js@0.4.14':
+    dependencies:
+      '@types/node': 26.6.12
+
   '@typescript/typescript-aix-ppc64@7.0.2':
     optional: true
 
@@ -5674,6 +5691,11 @@ snapshots:
       '@jsep-plugin/assignment': 1.4.0(jsep@1.6.0)
       '@jsep-plugin/regex': 1.1.0(jsep@1.6.0)
       jsep: 1.6.0
+
+  junit2json@4.0.0:
+    dependencies:
+      '@types/xml2js': 0.4.14
+      xml2js: 0.6.2
 
   keyv@6.2.0:
     dependencies:

@@ -56,6 +56,7 @@ catalog:
   fs-native-extensions: ~1.5.1
   get-tsconfig: ^4.14.8
   js-yaml: 5.6.1
+  junit2json: 4.0.0
   keyv: 6.2.0
   knip: 6.44.2
   libxml2-wasm: 0.7.2

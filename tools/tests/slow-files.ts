@@ -41,6 +41,7 @@ const namesByFolder: Readonly<Record<string, readonly string[]>> = {
   "packages/conformance/test": [
     "address",
     "assert-property",
+    "author-text",
     "capabilities",
     "children",
     "cleanup",
@@ -49,6 +50,7 @@ const namesByFolder: Readonly<Record<string, readonly string[]>> = {
     "correct-backends",
     "crash-copies",
     "deadline",
+    "endings",
     "failover",
     "false-alarms",
     "fast-loop",

@@ -36,7 +36,8 @@ export { currentRequirement } from "./stores/leaks/requirement-scope.ts";
 export type { FailureKind } from "./verdict/report.ts";
 export type { RequirementOutcome } from "./verdict/outcome.ts";
 export type { RunEvent } from "./run/run-subject.ts";
-export { runSuite, type RunOptions } from "./run/run-suite.ts";
+export type { RunOptions } from "./run/run-options.ts";
+export { runSuite } from "./run/run-suite.ts";
 export { type ExtraHooks, pluginSubject } from "./subject/plugin-subject.ts";
 export { storeName } from "./subject/store-name.ts";
 export { samplesFrom } from "./subject/samples-from.ts";
@@ -54,7 +55,8 @@ export {
 export { type BackendWrapper, wrapSubject } from "./subject/wrap-subject.ts";
 export { type Relay, type RelayOptions, startRelay } from "./stores/relay/relay.ts";
 export { createSimulatedDisk, type SimulatedDisk } from "./checks/fixtures/simulated-disk.ts";
-export { renderReport, type ReportFormat } from "./report/formats.ts";
+export { renderReport } from "./report/formats.ts";
+export type { ReportFormat } from "./report/report-files.ts";
 export {
   isConformant,
   type Environment,

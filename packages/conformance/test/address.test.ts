@@ -64,7 +64,7 @@ test("the password appears in no output, report or cache, even if the driver quo
   const args = ["--workers", "2", "--filter", "/^CORE-10[02]$/", "--verbose"];
   const { status, stdout, stderr } = await run("quotes-address", args);
   expect(status).toBe(1);
-  expect(stdout).toContain("cannot reach files://app:***@localhost");
+  expect(stdout).toContain("cannot reach files://***@localhost");
   expect(stdout).toContain(`--backend ${backend} --filter CORE-100`);
   const written = readdirSync(root, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile() && !entry.parentPath.startsWith(join(root, "tmp")))

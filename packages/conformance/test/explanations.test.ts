@@ -15,7 +15,7 @@ import {
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { remoteSubject } from "../mutants/subjects/remote/subject.ts";
 import { fail } from "../src/checks/assertions.ts";
-import { protectAddress, redactReport } from "../src/cli/secrets.ts";
+import { protectAddress } from "../src/subject/secrets.ts";
 import { renderReport, requirements, runSuite, type Subject } from "../src/index.ts";
 import { groupFailures } from "../src/report/failure-groups.ts";
 import { explanationLines } from "../src/report/trace-lines.ts";
@@ -412,7 +412,7 @@ test("a secret in the driver's error is masked", async () => {
   }));
   protectAddress("map://shop:hunter2secret@localhost/shop");
   const check = requirement("T-1", async ({ backend }) => void (await apply(backend, "a")));
-  const json = JSON.stringify(redactReport(await runSuite([subject], [check])));
+  const json = JSON.stringify(await runSuite([subject], [check]));
   expect(json).toContain("`put` of Node a threw *** is wrong");
   expect(json).not.toContain("hunter");
 });

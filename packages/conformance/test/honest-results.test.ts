@@ -35,7 +35,7 @@ describe("a check that finds its requirement not applicable", () => {
   });
 
   test("does not make a run of nothing else conformant", async () => {
-    expect(verdictOf(await runSuite([fakeSubject()], [idle])).isConformant).toBe(false);
+    expect(verdictOf(await runSuite([fakeSubject()], [idle])).exitStatus).toBe(2);
   });
 });
 

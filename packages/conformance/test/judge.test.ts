@@ -117,7 +117,7 @@ test("no order of results, attempts or entries changes a status or the exit stat
   const allFacts = fc.tuple(...ids.map((id) => fc.tuple(fc.constant(id), attempts)));
   const verdict = (results: RequirementReport[]) => ({
     outcomes: Object.fromEntries(results.map((each) => [each.id, outcomeOf(each)])),
-    ...judgeRun({ subjects: [{ ...subject, requirements: results }] }, true),
+    ...judgeRun({ subjects: [{ ...subject, requirements: results }], acceptsKnownFailures: true }),
   });
   fc.assert(
     fc.property(allFacts, fc.subarray(ids), fc.gen(), (facts, listed, generate) => {

@@ -247,3 +247,27 @@ test("columns are as wide as their widest cell, colours aside", () => {
     ),
   ).toEqual([`a    ${red("bb")}   1`, "ccc  d   23"]);
 });
+
+test.for([
+  [false, "1", true],
+  [true, "0", false],
+] as const)("with a terminal %s and FORCE_COLOR=%s, colour is %s", ([isTTY, forced, isOn]) => {
+  const { paint } = createTerminal(stream(isTTY).through, { FORCE_COLOR: forced });
+  expect(paint.red("a") !== "a").toBe(isOn);
+});
+
+test("the counts fit a narrow terminal", async () => {
+  const { paint, columns } = createTerminal(stream(true, 60).through, { NO_COLOR: "1" });
+  const lines = summaryLines(await runSuite([subject], suite), {
+    paint,
+    columns,
+    reportPath: undefined,
+  });
+  expect(lines).toContain("    1 passed, 1 failed, 1 skipped, 1 known failures");
+});
+
+test("the report says why a requirement does not apply", async () => {
+  const needsCrash = requirement("T-5", () => {}, { appliesTo: hasHook("crash") });
+  const { subjects } = await runSuite([subject], [...suite, needsCrash]);
+  expect(subjects[0]?.notApplicableReasons).toEqual({ "T-5": expect.stringContaining("crash") });
+});

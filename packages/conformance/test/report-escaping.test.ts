@@ -8,7 +8,7 @@ import { expect, test } from "vitest";
 import { renderJUnit } from "../src/report/junit.ts";
 import { renderMarkdown } from "../src/report/markdown.ts";
 import type { Report, SubjectReport } from "../src/verdict/report.ts";
-import { visible } from "../src/report/visible.ts";
+import { visible } from "../src/subject/visible.ts";
 import { hostileText } from "./support/hostile-text.ts";
 import { sampleReport } from "./support/sample-report.ts";
 
@@ -23,7 +23,7 @@ const [subject] = plain.subjects as [SubjectReport];
 function reported(name: string, message: string, module: string): Report {
   const requirements = subject.requirements.map((each) => ({
     ...each,
-    ...(each.message === undefined ? {} : { message }),
+    ...(each.message === undefined ? {} : { message, calls: [{ step: 0, text: message }] }),
     ...(each.reason === undefined ? {} : { reason: name }),
   }));
   return {
@@ -42,7 +42,7 @@ test("JUnit is well-formed XML 1.0 with the texts in their places", () => {
       const [seenName, seen] = [visible(name), visible(message)];
       expect(all(xml, "/testsuites/testsuite/@name")[0]).toBe(seenName);
       expect(all(xml, "//error/@message")).toEqual([seen]);
-      expect(all(xml, "//failure/@message")).toEqual([seen]);
+      expect(all(xml, "//failure/@message")).toEqual([seen, "Not conformant (exit status 1)"]);
       expect(all(xml, "//failure")[0]).toContain("--filter");
       const skipped = all(xml, "//skipped/@message");
       expect(skipped).toEqual([seen, `known failure: ${seenName}: ${seen}`]);

@@ -2,7 +2,8 @@ import { mkdtemp, readdir, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { renderReport, reportFormats } from "../src/report/formats.ts";
+import { renderReport } from "../src/report/formats.ts";
+import { reportFormats } from "../src/report/report-files.ts";
 import { writeReports } from "../src/report/write-reports.ts";
 import { profiles } from "../src/requirements/requirement.ts";
 import type { Report, RequirementReport, SubjectReport } from "../src/verdict/report.ts";
@@ -63,17 +64,17 @@ test("JUnit: a suite for each subject and profile, and only results that affect 
   ];
   expect(lines(xml)).toEqual([
     '<?xml version="1.0" encoding="UTF-8"?>',
-    '<testsuites name="conformance" tests="5" failures="1" errors="1" skipped="2" time="0.078">',
-    '  <testsuite name="one" tests="1" failures="0" errors="1" skipped="0" time="0.000" timestamp="2026-01-02T03:04:05.678Z">',
+    '<testsuites name="conformance" tests="6" failures="2" errors="1" time="0.078">',
+    '  <testsuite name="one" tests="1" failures="0" errors="1" time="0.000" skipped="0" timestamp="2026-01-02T03:04:05.678Z">',
     ...properties,
     '    <testcase classname="one" name="outside any requirement, 1" time="0.000">',
-    '      <error type="Error" message="uncaught error: x"/>',
+    '      <error type="Error" message="uncaught error: x">uncaught error: x</error>',
     "    </testcase>",
     "  </testsuite>",
-    '  <testsuite name="one core" tests="4" failures="1" errors="0" skipped="2" time="0.078" timestamp="2026-01-02T03:04:05.678Z">',
+    '  <testsuite name="one core" tests="4" failures="1" errors="0" time="0.078" skipped="2" timestamp="2026-01-02T03:04:05.678Z">',
     ...properties,
     '    <testcase classname="one.core" name="T-1 MUST A `list` is *ordered*." time="0.000">',
-    '      <failure type="AssertionError" message="b before a">npx conformance ./backends/0/conformance.ts --filter T-1 --seed 7</failure>',
+    '      <failure type="AssertionError" message="b before a">b before a&#10;npx conformance ./backends/0/conformance.ts --filter T-1 --seed 7</failure>',
     "    </testcase>",
     '    <testcase classname="one.core" name="T-2 MUST A `list` is *ordered*." time="0.013">',
     '      <skipped message="b before a"/>',
@@ -82,6 +83,18 @@ test("JUnit: a suite for each subject and profile, and only results that affect 
     '      <skipped message="known failure: sorts by UTF-16, fixed in 2.0: b before a"/>',
     "    </testcase>",
     '    <testcase classname="one.core" name="T-4 MUST A `list` is *ordered*." time="0.039"/>',
+    "  </testsuite>",
+    '  <testsuite name="conformance run" tests="1" failures="1" errors="0" time="0.000" skipped="0" timestamp="2026-01-02T03:04:05.678Z">',
+    ...properties,
+    '    <testcase classname="conformance" name="verdict" time="0.000">',
+    [
+      '      <failure type="AssertionError" message="Not conformant (exit status 1)">Not conformant (exit status 1)',
+      "one: uncaught error: x",
+      "one: failed T-1",
+      "one: skipped T-2: b before a",
+      "one: known failure T-3: sorts by UTF-16, fixed in 2.0</failure>",
+    ].join("&#10;"),
+    "    </testcase>",
     "  </testsuite>",
     "</testsuites>",
   ]);
@@ -116,17 +129,21 @@ test("Markdown: the verdict, the table, and each failure with its command", () =
     "| --- | --- |",
     "| `one` | **not conformant**: 1 passed, 1 failed, 1 skipped, 1 known failures, 1 not applicable |",
     "",
-    "conformance `1.2.3` · `2026-01-02T03:04:05.678Z` · seed 7 · default size · Node `24.1.0` on `linux x64`.",
+    "conformance `1.2.3` · `2026-01-02T03:04:05.678Z` · seed 7 · default size · Node `24.1.0` on `linux x64` · exit status 1.",
     "",
     "## `one`",
     "",
     "- **error**: `uncaught error: x`",
-    "- **failed** `T-1` MUST: A `list` is \\*ordered\\*.\\",
-    "  `b before a`\\",
-    "  `npx conformance ./backends/0/conformance.ts --filter T-1 --seed 7`",
-    "- **skipped** `T-2` MUST: A `list` is \\*ordered\\*.\\",
+    "- **failed** `T-1` MUST: A `list` is \\*ordered\\*.",
+    "",
     "  `b before a`",
-    "- **known failure** `T-3` MUST: A `list` is \\*ordered\\*.\\",
+    "",
+    "  `npx conformance ./backends/0/conformance.ts --filter T-1 --seed 7`",
+    "- **skipped** `T-2` MUST: A `list` is \\*ordered\\*.",
+    "",
+    "  `b before a`",
+    "- **known failure** `T-3` MUST: A `list` is \\*ordered\\*.",
+    "",
     "  known: `sorts by UTF-16, fixed in 2.0`\\",
     "  `b before a`",
   ]);
@@ -142,7 +159,7 @@ test.each([
     "skipped",
     everything,
     `0 of ${profiles.length} profiles`,
-    "yellow",
+    "red",
   ],
   ["something failed", "failed", everything, `0 of ${profiles.length} profiles`, "red"],
   ["only a part was run", "passed", watchOnly, "conformant in what was selected", "yellow"],
@@ -182,5 +199,26 @@ test("only the formats that are wanted are written, the page first, and no tempo
     ["conformance.html", "conformance.json"].map((name) => join(directory, name)),
   );
   expect((await readdir(directory)).toSorted()).toEqual(["conformance.html", "conformance.json"]);
-  expect(JSON.parse(await readFile(join(directory, "conformance.json"), "utf8"))).toEqual(report);
+  expect(JSON.parse(await readFile(join(directory, "conformance.json"), "utf8"))).toEqual({
+    ...report,
+    result: "failed",
+    exitStatus: 1,
+  });
 });
+
+test("a report that a program has merged gets the verdict of all its subjects", () => {
+  const passing = sampleReport(["good"], 5, () => "passed");
+  const read = (shown: Report) => JSON.parse(renderReport(shown, "json")["conformance.json"] ?? "");
+  expect(read(passing)).toMatchObject({ result: "conformant", exitStatus: 0 });
+  const merged = { ...read(passing), subjects: [...passing.subjects, ...report.subjects] };
+  expect(read(merged)).toMatchObject({ result: "failed", exitStatus: 1 });
+});
+
+test.for<Partial<Report>>([{ signal: "SIGTERM" }, { error: "the disk is full" }])(
+  "a whole passing run loses its green badge to %o",
+  (ending) => {
+    const passing = sampleReport(["good"], 5, () => "passed");
+    expect(renderReport(passing, "badge")["badge.json"]).toContain("green");
+    expect(renderReport({ ...passing, ...ending }, "badge")["badge.json"]).not.toContain("green");
+  },
+);

@@ -9,7 +9,7 @@ import fc from "fast-check";
 import type { Browser, BrowserContext, BrowserContextOptions, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { renderHtml } from "../src/report/html/page.ts";
-import { visible } from "../src/report/visible.ts";
+import { visible } from "../src/subject/visible.ts";
 import type { Report } from "../src/verdict/report.ts";
 import { noBrowser, openBrowser } from "./support/chromium.ts";
 import { hostileText, hostileTexts } from "./support/hostile-text.ts";
@@ -101,6 +101,39 @@ function ofProfile(profile: string): readonly string[] {
 describe.skipIf(noBrowser !== undefined)(
   `in Chromium${noBrowser === undefined ? "" : `: ${noBrowser}`}`,
   () => {
+    test("a link to a requirement leaves its row below the table's header", async () => {
+      const page = await open();
+      const id = report.requirements[60]?.id;
+      await page.goto(`${page.url()}#${id}`);
+      const head = await page.locator(".requirements thead th").first().boundingBox();
+      const row = await page.locator(`[id="${id}"]`).boundingBox();
+      expect(row?.y).toBeGreaterThanOrEqual(Number(head?.y) + Number(head?.height));
+    });
+
+    test("skipped MUSTs stand under the verdict, once for each reason", async () => {
+      const page = await open(sampleReport(["mine"], 17, () => "skipped"));
+      expect(await page.locator("header li:visible").allInnerTexts()).toEqual([
+        expect.stringContaining("skipped the subject has no crash()"),
+      ]);
+      expect(await page.locator("header li a").count()).toBe(17);
+    });
+
+    test("on a phone, a timeline keeps its columns and marks the wrong call", async () => {
+      const shown = sampleReport(["mine"], 1, () => "failed");
+      const wrong = `#3 h1      ├─┤  get        → "0", revision "41b…6a3-399"  ← wrong`;
+      const timeline = [`#2 h1  ├─┤      apply "1"  → replaced, revision "41b…6a3-401"`, wrong];
+      Object.assign(shown.subjects[0]?.requirements[0] ?? {}, { timeline });
+      const page = await open(shown, { viewport: { width: 390, height: 800 } });
+      const mark = page.locator("#cause-1 mark");
+      expect(await mark.innerText()).toBe(wrong);
+      expect((await mark.boundingBox())?.height).toBeLessThan(25);
+      expect(await mark.evaluate((each) => getComputedStyle(each).fontFamily)).toContain(
+        "monospace",
+      );
+      expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+      expect((await page.locator("tr .trace").boundingBox())?.width).toBeGreaterThan(240);
+    });
+
     test("shows every requirement of the report under its profile, and each result", async () => {
       const page = await open();
       expect(await rowIds(page)).toEqual(report.requirements.map(({ id }) => id));

@@ -33,6 +33,8 @@ test("conformance.json has the shape of version 1", async () => {
   const must = { level: "MUST", profile: "core", durationMs };
   expect(written).toEqual({
     schema: "engenho.conformance/v1",
+    result: "failed",
+    exitStatus: 1,
     kit: { version: manifest.version },
     date: expect.stringMatching(/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$/),
     seed: 11,
@@ -113,6 +115,9 @@ test("conformance.json has the shape of version 1", async () => {
           },
         ],
         notApplicable: 1,
+        notApplicableReasons: {
+          "T-5": "it applies only where its `appliesTo` function returns true",
+        },
         notJudged: [],
         errors: [],
         durationMs,

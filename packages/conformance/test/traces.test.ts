@@ -40,6 +40,25 @@ test.each([
   expect(traceLines(await resultOf(id)).join("\n")).toMatch(cause);
 });
 
+test.for(["get-shared-in-flight", "reads-from-replicas"])(
+  "the timeline of %s has the numbers, handles, revisions and wrong call of its trace",
+  async (id) => {
+    const result = await resultOf(id);
+    const { timeline = [], calls = [] } = result;
+    expect(timeline.length).toBeGreaterThan(1);
+    expect(traceLines(result).slice(0, timeline.length)).toEqual(timeline);
+    expect(timeline.filter((row) => row.endsWith("← wrong"))).toEqual([
+      expect.stringContaining(" get "),
+    ]);
+    for (const row of timeline) {
+      const [, name, verb] = /^(#\d+ h\d).* ├─+┤ +(\w+)/.exec(row) ?? [];
+      const call = calls.find(({ text }) => text.startsWith(`${name}.${verb}(`))?.text;
+      expect(call, row).toContain(/ revision "[^"]+"/.exec(row)?.[0] ?? "");
+      expect(call?.endsWith("← wrong")).toBe(row.endsWith("← wrong"));
+    }
+  },
+);
+
 test("a precondition requirement does not report the violation of another", async () => {
   expect((await resultOf("create-replaces", "CORE-045")).status).toBe("failed");
   expect((await resultOf("create-replaces", "CORE-044")).status).toBe("passed");

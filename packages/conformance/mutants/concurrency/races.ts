@@ -19,14 +19,14 @@ export const concurrencyMutants: readonly Mutant[] = [
     title: "shares the result of an in-flight get with later callers",
     breaks: ["CONC-001", "CONC-011"],
     mayFail: ["CONC-005"],
-    says: /explains their results: client \d/,
+    says: /explains their results/,
     make: inMemory(sharesGets),
   },
   {
     id: "reads-from-replicas",
     title: "reads from two replicas in turn",
     breaks: ["CONC-002"],
-    says: /read an older revision after it had seen a newer one: client \d/,
+    says: /read an older revision after it had seen a newer one/,
     make: inMemory(readsReplicas),
   },
   {

@@ -18,6 +18,7 @@ import { currentScope } from "../stores/leaks/requirement-scope.ts";
 import { isSkip } from "../stores/skip-signal.ts";
 import { attribute, enforcing } from "./violations.ts";
 import { requirementToReject } from "./rejection-rules.ts";
+import { safeText, shorten } from "../subject/safe-text.ts";
 
 /** Fails the check. `cause` is the error from the backend, if one caused the failure. */
 export function fail(message: string, cause?: unknown): never {
@@ -273,11 +274,12 @@ function same(a: unknown, b: unknown): boolean {
 
 function firstLine(text: string): string {
   // Abbreviate very long names, but never the reason that follows them.
-  return text.split("\n", 1)[0]?.replaceAll(/(.)\1{40,}/gu, "$1$1$1$1…") ?? "";
+  const [line = ""] = text.split("\n", 1);
+  return shorten(line).replaceAll(/(.)\1{40,}/gu, "$1$1$1$1…");
 }
 
 function cut(text: string, length: number): string {
-  return text.length > length ? `${text.slice(0, length)}…` : text;
+  return text.length > length ? `${safeText(text).slice(0, length)}…` : text;
 }
 
 /** Fails unless the error has everything that CORE-091 requires. */

@@ -18,6 +18,7 @@ import {
 import { show } from "./assertions.ts";
 import { Fixtures, fixturesOf } from "./fixtures/fixtures.ts";
 import { keepsBytes } from "./fixtures/kind-capabilities.ts";
+import { linkCall } from "./linearizability/failed-history.ts";
 import type { Operation, OperationInput, OperationResult } from "./linearizability/operation.ts";
 import type { SubjectManifest } from "../subject/subject.ts";
 import type { ObservedEvent } from "./watches/observed-watch.ts";
@@ -136,13 +137,16 @@ export class HistoryRecorder {
     const call = ++this.#now;
     const given = withoutUndefined(options);
     const apply = (said: string): Promise<OperationResult> =>
-      backend
-        .apply(format, fixtures.manifestOf(ref, { value: said, format }).body, given)
-        .then(applied);
+      linkCall(
+        input,
+        backend.apply(format, fixtures.manifestOf(ref, { value: said, format }).body, given),
+      ).then(applied);
     const result = await settled(
       isApply
         ? apply(value)
-        : backend.delete(ref, given).then((): OperationResult => ({ type: "deleted" })),
+        : linkCall(input, backend.delete(ref, given)).then((): OperationResult => ({
+            type: "deleted",
+          })),
       { isConditional: ifRevision !== undefined, recordsErrors: this.#recordsErrors },
     );
     const settledAt = ++this.#now;
@@ -157,8 +161,8 @@ export class HistoryRecorder {
   /** Makes and records a get. The result is `unknown` if the read failed. */
   async get(client: number, backend: StoreBackend, ref: ResourceRef): Promise<OperationResult> {
     const { format } = this.#fixturesOf(backend);
-    const read = (): Promise<readonly Resource[]> =>
-      backend.get(ref, format).then(
+    const read = (input: OperationInput): Promise<readonly Resource[]> =>
+      linkCall(input, backend.get(ref, format)).then(
         (resource) => [resource],
         (error: unknown) => {
           if (BackendError.is(error, "not_found")) return [];
@@ -217,10 +221,11 @@ export class HistoryRecorder {
     client: number,
     backend: StoreBackend,
     refs: readonly ResourceRef[],
-    read: () => Promise<readonly Shown[]>,
+    read: (input: OperationInput) => Promise<readonly Shown[]>,
   ): Promise<readonly OperationResult[]> {
     const call = ++this.#now;
-    const found = await this.#orNothing(read());
+    const input = { verb: "get" } as const;
+    const found = await this.#orNothing(read(input));
     const end = ++this.#now;
     if (found === undefined) return refs.map(() => ({ type: "unknown" }));
     return refs.map((ref) => {
@@ -230,7 +235,6 @@ export class HistoryRecorder {
         shown === undefined
           ? { type: "not_found" }
           : { type: "found", body: this.#bodyOf(backend, shown), revision: shown.revision };
-      const input = { verb: "get" } as const;
       this.#operations.push({ client, resource: name, input, result, call, return: end });
       return result;
     });

@@ -24,6 +24,7 @@ export function align(
   );
 }
 
-function width(cell: string): number {
+/** The number of columns that text takes, without its colours. */
+export function width(cell: string): number {
   return stripVTControlCharacters(cell).length;
 }

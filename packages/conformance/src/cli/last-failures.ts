@@ -53,7 +53,7 @@ export async function recordFailures(report: Report): Promise<void> {
       settings?.quick === true ? { quick: true } : { scenarioSeconds: settings?.scenarioSeconds };
     const current = { seed, full, ...size };
     await makeDirectory(dirname(file));
-    await replaceFile(file, JSON.stringify({ ...(failed.length > 0 ? current : earlier), ids }));
+    replaceFile(file, JSON.stringify({ ...(failed.length > 0 ? current : earlier), ids }));
   }
 }
 

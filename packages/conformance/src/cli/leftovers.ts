@@ -3,6 +3,7 @@
 import { plural } from "../checks/scenarios/plural.ts";
 import { type NotedSubject, notesOf, noteSubject, removeNoted } from "../run/leftovers.ts";
 import { makeTemporaryDirectory } from "../stores/leaks/temporary-directories.ts";
+import { safeName } from "../subject/safe-text.ts";
 import type { ExitStatus } from "./subcommand.ts";
 import type { Target } from "./targets.ts";
 import type { Terminal } from "./terminal.ts";
@@ -22,7 +23,7 @@ export async function removeKept(
   let status: ExitStatus = 0;
   for (const { subject, label } of targets) {
     const { removed, problems } = await removeNoted(subject, notesOf(label), "kept", print);
-    print(`${subject.name}: removed ${plural(removed, "kept store")}`);
+    print(`${safeName(subject.name)}: removed ${plural(removed, "kept store")}`);
     if (problems.length > 0) status = 2;
   }
   return status;

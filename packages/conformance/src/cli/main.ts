@@ -6,11 +6,13 @@ import { requirements } from "../requirements/index.ts";
 import { CannotRunError } from "../subject/cannot-run-error.ts";
 import { errorDetails } from "../subject/error-line.ts";
 import { ImportError } from "../subject/load-subject.ts";
+import { safeLines, safeText } from "../subject/safe-text.ts";
+import { protectAddress } from "../subject/secrets.ts";
 import { selectRequirements } from "../run/select-requirements.ts";
 import { listLines } from "./list/list-lines.ts";
 import { type Arguments, helpText, parseArguments } from "./parse-arguments.ts";
 import { run } from "./run.ts";
-import { protectAddress } from "./secrets.ts";
+import { RunOutput } from "./run-output.ts";
 import type { ExitStatus, Subcommand } from "./subcommand.ts";
 import { subcommands } from "./subcommands.ts";
 import type { Terminal } from "./terminal.ts";
@@ -22,27 +24,32 @@ export async function main(
   args: readonly string[],
   terminal: Terminal,
   printError: (line: string) => void,
-): Promise<ExitStatus> {
+  output: RunOutput = new RunOutput(terminal, printError),
+): Promise<number> {
   // Any argument may be an address that an error message is about to quote.
   for (const arg of args) protectAddress(arg);
   const subcommand = subcommands.find(({ name }) => name === args[0]);
   try {
     if (subcommand !== undefined) return await subcommand.run(args.slice(1), terminal);
     const parsed = parseArguments(args);
-    return parsed.print === undefined ? await run(parsed, terminal) : print(parsed, terminal);
+    return parsed.print === undefined
+      ? await run(parsed, terminal, output)
+      : print(parsed, terminal);
   } catch (error) {
+    output.fail(error);
+    const status = output.finish();
     if (error instanceof UsageError) {
-      printError(`conformance: ${error.message} (see ${helpCommand(subcommand)})`);
+      printError(`conformance: ${safeText(error.message)} (see ${helpCommand(subcommand)})`);
     } else if (error instanceof CannotRunError) {
       const more = error instanceof ImportError ? " (--verbose shows where)" : "";
-      printError(`conformance: cannot run: ${error.message}${more}`);
+      printError(`conformance: cannot run: ${safeText(error.message)}${more}`);
     } else {
       throw error;
     }
     if (args.includes("--verbose") && error.cause !== undefined) {
-      printError(errorDetails(error.cause));
+      printError(safeLines(errorDetails(error.cause)));
     }
-    return 2;
+    return status;
   }
 }
 

@@ -2,7 +2,7 @@
 
 import { availableParallelism } from "node:os";
 import { UsageError } from "@engenho/sdk/internal";
-import { type ReportFormat, reportFormats } from "../report/formats.ts";
+import { type ReportFormat, reportFormats } from "../report/report-files.ts";
 import { requirements } from "../requirements/index.ts";
 import { type Profile, profiles } from "../requirements/requirement.ts";
 import { defaultMaxHandles, leastMaxHandles } from "../run/admission.ts";
@@ -108,8 +108,9 @@ Instead of a run:
 Also accepted: --no-quick, --scenario-seconds S or --lives S, and --life for --scenario STEPS.
 
 Exit status: 0 conformant; 1 not conformant; 2 the suite could not run, or is inconclusive;
-130 interrupted; 137 the event loop was blocked for ten times --timeout.
-As "engenho test": 0 conformant; 3 not conformant; 1 the suite did not finish.`;
+129, 130 or 143 stopped by SIGHUP, SIGINT or SIGTERM;
+137 the event loop was blocked for ten times --timeout.
+As "engenho test": 0 conformant; 3 not conformant; 2 an invalid option; 1 the suite did not finish.`;
 
 const options = {
   profile: { type: "string", multiple: true },

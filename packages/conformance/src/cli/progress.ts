@@ -6,6 +6,7 @@ import type { Requirement } from "../requirements/requirement.ts";
 import type { Executor } from "../run/executor.ts";
 import { applicable, type RunEvent } from "../run/run-subject.ts";
 import type { Task } from "../run/schedule.ts";
+import { safeName } from "../subject/safe-text.ts";
 import { outcomeOf, type RequirementOutcome } from "../verdict/outcome.ts";
 import type { RequirementReport } from "../verdict/report.ts";
 import type { Terminal } from "./terminal.ts";
@@ -70,7 +71,7 @@ export function createProgress(
     const failures = failed === 0 ? "" : `, ${failed} failed`;
     const others = notApplicable === 0 ? "" : `, ${notApplicable} not applicable`;
     const seconds = ((performance.now() - started) / 1000).toFixed(1);
-    return `${subject}: ${done}/${count} checked${failures}${others}, ${seconds} s${describeLeft(leftMs())}${runningText()}`;
+    return `${safeName(subject)}: ${done}/${count} checked${failures}${others}, ${seconds} s${describeLeft(leftMs())}${runningText()}`;
   };
   const leftMs = (): number | undefined =>
     running.size === 0 || isRepeating()
@@ -106,7 +107,7 @@ export function createProgress(
     const { id, violates = id, inSetUp, explanation } = report;
     const own = inSetUp === true ? `while preparing ${id}` : id;
     const ids = violates === id ? own : `${violates} (found by ${id})`;
-    const head = `${subject}: ${paint.red("failed")} ${ids}`;
+    const head = `${safeName(subject)}: ${paint.red("failed")} ${ids}`;
     const cause = rootCauseOf(report, shown);
     const first = shown.find((each) =>
       explanation === undefined
@@ -179,7 +180,7 @@ export function createProgress(
           else if (report.status === "failed") showFailure(report);
           else if (report.notJudged === true)
             terminal.line(
-              `${subject}: ${paint.yellow("inconclusive")} ${report.id} ${report.message}`,
+              `${safeName(subject)}: ${paint.yellow("inconclusive")} ${report.id} ${report.message}`,
             );
           break;
         }

@@ -1,11 +1,11 @@
 /** Connects `main` to the process's streams, signals and exit status, and runs it. */
 
-import { writeSync } from "node:fs";
-import { errorDetails, errorLine } from "../subject/error-line.ts";
 import { currentScope } from "../stores/leaks/requirement-scope.ts";
-import { interrupt } from "./interruption.ts";
+import { errorDetails, errorLine } from "../subject/error-line.ts";
+import { safeLines, safeText } from "../subject/safe-text.ts";
+import { type StopSignal, stopSignals } from "../verdict/verdict.ts";
 import { main } from "./main.ts";
-import { redact } from "./secrets.ts";
+import { RunOutput } from "./run-output.ts";
 import { createTerminal } from "./terminal.ts";
 
 /** npm forwards Ctrl-C, so one key press can arrive twice within this time. */
@@ -13,38 +13,39 @@ const repeatedSignalMs = 1_000;
 
 /** Whether the command chose to exit. A subject that calls `process.exit(0)` must not pass. */
 let isExiting = false;
-let firstSignal: { readonly status: number; readonly time: number } | undefined;
+let firstSignalMs: number | undefined;
 
 const terminal = createTerminal(process.stdout, process.env);
+const output = new RunOutput(terminal, printError);
 
 process.on("exit", () => {
-  if (!isExiting) refuse("the subject called process.exit()");
+  if (isExiting) return;
+  isExiting = true;
+  process.exitCode = breakOff(new Error("the subject called process.exit()"));
 });
 // The event loop is empty although the run has not finished.
 process.on("beforeExit", () => {
   if (isExiting) return;
-  refuse("importing the subject or calling open() never finished: a promise was left pending");
-  exitNow(2);
+  const reason = "importing the subject or calling open() never finished";
+  exitNow(breakOff(new Error(`${reason}: a promise was left pending`)));
 });
 // The runner replaces these two while requirements run.
 process.on("unhandledRejection", onUncaught);
 process.on("uncaughtException", onUncaught);
-process.on("SIGINT", () => onSignal(130));
-process.on("SIGTERM", () => onSignal(143));
-// If the reader closes the pipe (`| head`), finish the run and exit with its real status.
-process.stdout.on("error", (error: NodeJS.ErrnoException) => {
-  if (error.code !== "EPIPE") fail(error);
-});
+for (const signal of stopSignals) process.on(signal, () => onSignal(signal));
+process.stdout.on("error", onStreamError);
+process.stderr.on("error", onStreamError);
 
-void main(process.argv.slice(2), terminal, printError).then(exit, fail);
+void main(process.argv.slice(2), terminal, printError, output).then(exit, fail);
 
-function onSignal(status: number): void {
-  if (firstSignal !== undefined) {
-    if (performance.now() - firstSignal.time > repeatedSignalMs) exitNow(status);
+function onSignal(signal: StopSignal): void {
+  if (firstSignalMs !== undefined) {
+    if (performance.now() - firstSignalMs > repeatedSignalMs) exitNow(output.finish());
     return;
   }
-  firstSignal = { status, time: performance.now() };
-  if (!interrupt()) return exitNow(status);
+  output.interrupt(signal);
+  firstSignalMs = performance.now();
+  if (!output.hasStores) return exitNow(output.finish());
   terminal.line("Stopping and removing test stores. Press Ctrl-C again to exit at once.");
 }
 
@@ -53,31 +54,40 @@ function onUncaught(error: unknown): void {
   if (currentScope() === undefined) fail(error);
 }
 
-function printError(line: string): void {
-  process.stderr.write(`${redact(line)}\n`);
+/**
+ * If the reader closes the pipe (`| head`), the run finishes with its real status. A run that is
+ * already stopping, as after its terminal was closed, goes on removing its stores.
+ */
+function onStreamError(error: NodeJS.ErrnoException): void {
+  if (error.code !== "EPIPE" && !output.stopping.aborted) fail(error);
 }
 
-function refuse(reason: string): void {
-  isExiting = true;
-  writeSync(2, `conformance: cannot run: ${reason}\n`);
-  process.exitCode = 2;
+function printError(line: string): void {
+  process.stderr.write(`${line}\n`);
+}
+
+/** Reports an error that `main` does not see, and returns the exit status. */
+function breakOff(error: unknown): number {
+  output.fail(error);
+  const status = output.finish();
+  printError(`conformance: cannot run: ${safeText(errorLine(error))}`);
+  return status;
 }
 
 function fail(error: unknown): void {
-  printError(`conformance: cannot run: ${errorLine(error)}`);
-  if (process.argv.includes("--verbose")) printError(errorDetails(error));
-  exit(2);
+  const status = breakOff(error);
+  if (process.argv.includes("--verbose")) printError(safeLines(errorDetails(error)));
+  exit(status);
 }
 
 /**
  * Exits once the output is flushed. Handles that a subject leaked must not keep the process alive.
  */
 function exit(status: number): void {
-  const final = firstSignal?.status ?? status;
-  process.stdout.write("", () => process.stderr.write("", () => exitNow(final)));
+  process.stdout.write("", () => process.stderr.write("", () => exitNow(status)));
 }
 
 function exitNow(status: number): void {
   isExiting = true;
-  process.exit(status);
+  process.exit(output.stopping.aborted ? output.finish() : status);
 }

@@ -2,20 +2,29 @@
 
 import { plural } from "../checks/scenarios/plural.ts";
 import { type FailureGroup, groupFailures, plainHeading } from "../report/failure-groups.ts";
+import { gapsIn } from "../report/gaps.ts";
 import { replayCommand, wholeCommand } from "../report/replay-command.ts";
 import { describeSize, smallRunName, untestedLines } from "../report/run-size.ts";
 import { shortTraceLines, traceLines } from "../report/trace-lines.ts";
-import { labelledCounts, stoppedWords, verdictOf } from "../report/wording.ts";
+import {
+  countWords,
+  labelledCounts,
+  outcomeWords,
+  stoppedWords,
+  verdictOf,
+} from "../report/wording.ts";
 import { requirements as suite } from "../requirements/index.ts";
 import { storeName } from "../subject/store-name.ts";
 import { covers } from "../verdict/known-failures.ts";
 import { decides, outcomeOf } from "../verdict/outcome.ts";
 import type { Report, RequirementReport, SubjectReport } from "../verdict/report.ts";
-import { align } from "./align.ts";
+import { align, width } from "./align.ts";
 import type { Paint } from "./paint.ts";
 
 export interface SummaryOptions {
   readonly paint: Paint;
+  /** The width of the terminal. Default: unlimited. */
+  readonly columns?: number | undefined;
   /** The report file to point to, if one was written. */
   readonly reportPath: string | undefined;
   /** Whether to list everything that was not tested, instead of summing it up. Default: false. */
@@ -36,7 +45,7 @@ export function summaryLines(report: Report, options: SummaryOptions): string[] 
   return [
     ...report.subjects.flatMap((subject) => findings(report, subject, paint)),
     "",
-    ...table(report, paint),
+    ...table(report, options),
     ...report.subjects.flatMap((subject) => untested(report, subject, verbose)),
     ...(verbose ? [] : untestedSummary(report, reportPath)),
     ...runLimits(report),
@@ -94,20 +103,12 @@ function detail(
 function otherResults(report: Report, subject: SubjectReport, paint: Paint): string[] {
   const byOutcome = Map.groupBy(subject.requirements, outcomeOf);
   const lines: string[] = [];
-  const skipped = Map.groupBy(byOutcome.get("skipped") ?? [], ({ message }) => message);
-  for (const [message, group] of skipped) {
-    const heading = group.length === 1 ? group.map(headline).join("") : someIds(group);
-    lines.push(`  ${paint.yellow("skipped")} ${heading}`, `    ${message}`);
-  }
-  for (const [reason, group] of Map.groupBy(
-    byOutcome.get("known-failure") ?? [],
-    (r) => r.reason,
-  )) {
-    const heading = group.length === 1 ? group.map(headline).join("") : someIds(group);
-    lines.push(
-      `  ${paint.yellow("known failure")} ${heading}`,
-      `    ${reason}: ${group[0]?.message}`,
-    );
+  for (const { outcome, reason, results } of gapsIn(subject.requirements)) {
+    // Each of these has a trace of its own, below.
+    if (outcome === "inconclusive") continue;
+    const heading = results.length === 1 ? results.map(headline).join("") : someIds(results);
+    const why = outcome === "skipped" ? reason : `${reason}: ${results[0]?.message}`;
+    lines.push(`  ${paint.yellow(outcomeWords[outcome])} ${heading}`, `    ${why}`);
   }
   const cutShort = byOutcome.get("known-failure")?.map(({ id }) => id);
   if (cutShort !== undefined)
@@ -183,7 +184,7 @@ function someIds(results: readonly RequirementReport[]): string {
   return shown.join(", ") + (more === 0 ? "" : ` and ${more} more`);
 }
 
-function table(report: Report, paint: Paint): string[] {
+function table(report: Report, { paint, columns = Infinity }: SummaryOptions): string[] {
   const colours = { conformant: paint.green, partial: paint.yellow, "not-conformant": paint.red };
   const rows = report.subjects.flatMap(({ name, profiles }) =>
     Object.entries(profiles).map(([profile, summary]) => ({
@@ -205,7 +206,16 @@ function table(report: Report, paint: Paint): string[] {
     ...labels.map((label) => countCell(label, counts.get(label))),
   ]);
   const countColumns = labels.map((_, index) => index + 3);
-  return align([head, ...body], countColumns);
+  const lines = align([head, ...body], countColumns);
+  if (lines.every((line) => width(line) <= columns)) return lines;
+  // A table whose rows wrap cannot be read.
+  return report.subjects.flatMap(({ name, profiles }) => [
+    paint.bold(name),
+    ...Object.entries(profiles).flatMap(([profile, summary]) => [
+      `  ${profile}: ${colours[summary.result](summary.result)}`,
+      `    ${countWords(summary)}`,
+    ]),
+  ]);
 }
 
 function untested(report: Report, subject: SubjectReport, verbose: boolean): string[] {
@@ -271,7 +281,6 @@ function failoverWarning({ name, requirements }: SubjectReport): string[] {
 }
 
 function verdict(report: Report, paint: Paint): string {
-  const { isConformant, isUndecided, words, subjects } = verdictOf(report);
-  const colour = isConformant ? paint.green : isUndecided ? paint.yellow : paint.red;
-  return `${colour(words)}: ${subjects.map(({ name }) => name).join(", ")}.`;
+  const { colour, words, subjects } = verdictOf(report);
+  return `${paint[colour](words)}: ${subjects.map(({ name }) => name).join(", ")}.`;
 }

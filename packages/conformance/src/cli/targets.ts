@@ -15,7 +15,6 @@ import { shownAddress } from "../subject/shown-address.ts";
 import type { Subject } from "../subject/subject.ts";
 import type { ProgramSource } from "../subject/subject-source.ts";
 import { editDistance } from "./edit-distance.ts";
-import { revealAddress } from "./secrets.ts";
 import { subcommands } from "./subcommands.ts";
 
 export interface Target {
@@ -35,7 +34,6 @@ export async function loadTargets(
       const source = { address: text, backends };
       const subject = await addressSubject(source);
       const address = await labelOf(source);
-      if (address === text) revealAddress(text);
       targets.push({ subject, label: { address } });
     } else {
       refuseClusterFile(text);
@@ -50,11 +48,15 @@ export async function loadTargets(
 export async function loadProgramTarget(source: ProgramSource): Promise<Target> {
   const { exec, template } = source;
   const address = template === undefined ? [] : ["--address", shownAddress(template)];
-  if (template !== undefined && address.includes(template)) revealAddress(template);
   return {
     subject: await programSubject(source),
     label: { program: ["--exec", exec.replaceAll(/\S+/g, redactWord), ...address] },
   };
+}
+
+/** What to call the subjects until they have been loaded. */
+export function argumentNames(texts: readonly string[], program?: ProgramSource): string[] {
+  return program === undefined ? texts.map(shortPath) : ["driver program"];
 }
 
 /** A path counts only if it is an existing directory, so that a mistyped module cannot pass. */

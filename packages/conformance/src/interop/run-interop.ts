@@ -15,6 +15,7 @@ import { OpenStores } from "../stores/open-stores.ts";
 import { type PreparedSubject, prepareSubject } from "../run/prepare/prepare-subject.ts";
 import { createScope, runInScope } from "../stores/leaks/requirement-scope.ts";
 import { captureStrayErrors } from "../stores/leaks/stray-errors.ts";
+import { safeName, safeText } from "../subject/safe-text.ts";
 import type { Subject } from "../subject/subject.ts";
 import { currentEnvironment } from "../run/environment.ts";
 import { kitVersion } from "../run/kit-version.ts";
@@ -61,12 +62,12 @@ async function computeMatrix(
   options: InteropOptions,
 ): Promise<InteropReport> {
   const date = new Date().toISOString();
-  const names = subjects.map(({ name }) => name);
+  const names = subjects.map(({ name }) => safeName(name));
   if (names.includes(rust))
     throw new CannotRunError(`no subject may be called ${rust}: give it another name`);
   const errors: string[] = [];
   const stopCapturing = captureStrayErrors((error) =>
-    errors.push(`uncaught error: ${errorLine(error)}`),
+    errors.push(`uncaught error: ${safeText(errorLine(error))}`),
   );
   try {
     const prepared: PreparedSubject[] = [];
@@ -99,7 +100,7 @@ async function computeCell(
   to: PreparedSubject,
   settings: CheckSettings,
 ): Promise<InteropCell> {
-  const cell = { from: from?.subject.name ?? rust, to: to.subject.name };
+  const cell = { from: safeName(from?.subject.name ?? rust), to: safeName(to.subject.name) };
   const impossible = {
     ...cell,
     result: "impossible",
@@ -180,7 +181,7 @@ async function withStores(
   for (const each of all) problems.push(...(await each.remove()));
   const { aspects } = settled;
   const result = slowness === undefined ? resultOf({ aspects, problems }) : "not judged";
-  return { aspects, problems, result };
+  return { aspects, problems: problems.map((line) => safeText(line)), result };
 }
 
 function resultOf({ aspects, problems }: Comparison): CellResult {
@@ -205,7 +206,7 @@ function selectStorable(
       const reason = wouldBeRefused
         ? "validates the contents of objects"
         : refusal(capabilities, manifest);
-      return reason === undefined ? [] : [`${subject.name} ${reason}`];
+      return reason === undefined ? [] : [`${safeName(subject.name)} ${reason}`];
     })[0];
     if (why === undefined) held.push(manifest);
     else reasons.set(why, (reasons.get(why) ?? 0) + 1);

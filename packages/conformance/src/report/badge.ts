@@ -1,7 +1,7 @@
 /** Renders a conformance badge, as an SVG and as a shields.io endpoint. */
 
 import { markup } from "./markup.ts";
-import type { ProfileReport, Report } from "../verdict/report.ts";
+import type { Report } from "../verdict/report.ts";
 import { isPartialRun, verdictOf } from "./wording.ts";
 import { smallRunName } from "./run-size.ts";
 
@@ -59,23 +59,18 @@ function badgeOf(report: Report): Badge {
 }
 
 function resultBadge(report: Report): Badge {
-  const { isConformant, words } = verdictOf(report);
-  const results = report.subjects.flatMap(({ profiles }) => Object.values(profiles));
-  const passing = results.filter(({ result }) => result === "conformant").length;
+  const { result, colour, words } = verdictOf(report);
   const isPart = isPartialRun(report);
-  if (isConformant && passing === results.length)
+  if (result === "conformant")
     return { message: words.toLowerCase(), color: isPart ? "yellow" : "brightgreen" };
-  return {
-    message: `${passing} of ${results.length} profiles${isPart ? " in what was selected" : ""}`,
-    color:
-      results.some(isBroken) || report.subjects.some(({ errors }) => errors.length > 0)
-        ? "red"
-        : "yellow",
-  };
-}
-
-function isBroken({ result }: ProfileReport): boolean {
-  return result === "not-conformant";
+  const color = colour === "red" ? "red" : "yellow";
+  const profiles = report.subjects.flatMap((subject) => Object.values(subject.profiles));
+  const passing = profiles.filter((each) => each.result === "conformant").length;
+  // A count would then say nothing, or look like a pass.
+  if (result === "error" || result === "interrupted" || passing === profiles.length)
+    return { message: words.toLowerCase(), color };
+  const scope = isPart ? " in what was selected" : "";
+  return { message: `${passing} of ${profiles.length} profiles${scope}`, color };
 }
 
 /** Estimates the width in pixels of 11 px Verdana. `textLength` corrects the error. */

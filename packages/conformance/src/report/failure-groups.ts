@@ -58,7 +58,9 @@ function ledByExplanations(groups: readonly FailureGroup[]): FailureGroup[] {
 function bestExplained(members: readonly RequirementReport[]): RequirementReport | undefined {
   const explained = members.filter(({ explanation }) => explanation !== undefined);
   const replayed = explained.filter(({ explanation }) => explanation?.replayed === true);
-  const length = ({ explanation }: RequirementReport): number => explanation?.lines.length ?? 0;
+  // An abridged explanation has no lines, and comes last.
+  const length = ({ explanation }: RequirementReport): number =>
+    explanation?.lines.length || Number.MAX_SAFE_INTEGER;
   return (replayed.length > 0 ? replayed : explained).toSorted((a, b) => length(a) - length(b))[0];
 }
 

@@ -7,9 +7,9 @@ import { pieces } from "./prose.ts";
 import { replayCommand } from "./replay-command.ts";
 import { describeSize, untestedLines } from "./run-size.ts";
 import { shortTraceLines } from "./trace-lines.ts";
-import { visible } from "./visible.ts";
+import { visible } from "../subject/visible.ts";
 import {
-  labelledCounts,
+  countWords,
   outcomeWords,
   packagesOf,
   profilesOf,
@@ -20,7 +20,7 @@ import {
 
 /** Renders the whole file in GitHub-flavoured Markdown. */
 export function renderMarkdown(report: Report): string {
-  const { words, subjects } = verdictOf(report);
+  const { words, subjects, exitStatus } = verdictOf(report);
   const { kit, date, seed, environment } = report;
   const selection = selectionWords(report);
   const stopped = stoppedWords(report);
@@ -32,13 +32,14 @@ export function renderMarkdown(report: Report): string {
     describeSize(report),
     `Node ${code(environment.node)} on ${code(`${environment.platform} ${environment.arch}`)}`,
     ...(selection === undefined ? [] : [`narrowed to ${code(selection)}`]),
-    ...(stopped === undefined ? [] : [stopped]),
+    `exit status ${exitStatus}`,
   ];
   const lines = [
     "# Conformance",
     "",
     `**${words}**: ${subjects.map(({ name }) => code(name)).join(", ")}.`,
     "",
+    ...(stopped === undefined ? [] : [`Incomplete: ${code(stopped)}`, ""]),
     ...table(report),
     "",
     `${facts.join(" · ")}.`,
@@ -54,10 +55,7 @@ function table(report: Report): readonly string[] {
     ...profiles.map((profile) => {
       const counts = subject.profiles[profile];
       if (counts === undefined) return outcomeWords["not-applicable"];
-      const shown = labelledCounts(counts)
-        .filter(([label, count]) => label === "passed" || count > 0)
-        .map(([label, count]) => `${count} ${label}`);
-      return `**${counts.result.replace("-", " ")}**: ${shown.join(", ")}`;
+      return `**${counts.result.replace("-", " ")}**: ${countWords(counts)}`;
     }),
   ]);
   const head = ["subject", ...profiles];
@@ -86,13 +84,13 @@ function finding(
   const isRepeated = status === "failed" || requirement.notJudged === true;
   const replay = isRepeated ? replayCommand(report, [subject], id) : undefined;
   const notes = [
-    ...(explanation?.lines ?? []).map(code),
     ...(headline?.id === id && !explanation
       ? []
       : [`found by ${code(id)}: ${prose(requirement.title)}`]),
     ...(reason === undefined ? [] : [`known: ${code(reason)}`]),
     ...(message === undefined ? [] : [code(message)]),
-    ...shortTraceLines(requirement).map(code),
+  ];
+  const advice = [
     ...(sameCause.length === 0
       ? []
       : [`same cause: ${sameCause.map((each) => code(each.id)).join(", ")}`]),
@@ -102,8 +100,31 @@ function finding(
   const heading =
     headline && `${code(headline.id)} ${headline.level}${mark}: ${prose(headline.title)}`;
   const head = `- **${outcomeWords[outcomeOf(requirement)]}** ${explanation ? code(explanation.summary.replaceAll("`", "")) : (heading ?? plainHeading(requirement))}`;
-  // A trailing backslash is a hard line break.
-  return [head, ...notes].join("\\\n  ");
+  const parts = [
+    [head],
+    block(explanation?.lines ?? []),
+    paragraph(notes),
+    block(shortTraceLines(requirement)),
+    paragraph(advice),
+  ];
+  return parts
+    .filter((lines) => lines.length > 0)
+    .map((lines) => lines.join("\n  "))
+    .join("\n\n  ");
+}
+
+/** A trailing backslash is a hard line break. */
+function paragraph(lines: readonly string[]): string[] {
+  return lines.map((line, index) => (index < lines.length - 1 ? `${line}\\` : line));
+}
+
+/** A code block, which keeps the columns of a trace. No run of backticks in it can close it. */
+function block(lines: readonly string[]): string[] {
+  if (lines.length === 0) return [];
+  const text = visible(lines.join("\n"));
+  const longest = [...text.matchAll(/`+/g)].reduce((most, [run]) => Math.max(most, run.length), 2);
+  const fence = "`".repeat(longest + 1);
+  return [fence, ...text.split(/\r\n?|\n/), fence];
 }
 
 /** Escapes a requirement's sentence, keeping only its code spans as markup. */

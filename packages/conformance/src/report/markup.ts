@@ -1,6 +1,6 @@
 /** A template tag for XML and HTML that escapes everything except other markup. */
 
-import { visible } from "./visible.ts";
+import { visible } from "../subject/visible.ts";
 
 /** Text that is already escaped. Only {@link markup} and {@link trusted} create it. */
 export interface Markup {

@@ -1,7 +1,7 @@
 /** Builds the command that repeats a result. */
 
 import { shellQuote } from "@engenho/sdk/internal";
-import type { RunOptions } from "../run/run-suite.ts";
+import type { RunOptions } from "../run/run-options.ts";
 import type { Report, RequirementReport, SubjectReport } from "../verdict/report.ts";
 
 /** The settings that decide which cases a requirement runs. */

@@ -11,20 +11,26 @@ const passedAloneRemark =
 const leakRemark =
   "(close() must end every timer, socket and file, also after a broken connection; a timer in a library usually comes from its timeout option, so replace that with a timer that you clear)";
 
-/** The steps and calls of a failure, and the result of repeating it. */
+/** The timeline, steps and calls of a failure, and the result of repeating it. */
 export function traceLines(result: RequirementReport): string[] {
-  return [...remarkLines(result), ...stepLines(result)];
+  return [...timelineLines(result), ...remarkLines(result), ...stepLines(result)];
 }
 
 /** The same, but without the check's own steps if the author's calls explain the failure. */
 export function shortTraceLines(result: RequirementReport): string[] {
-  return result.explanation === undefined ? traceLines(result) : remarkLines(result);
+  if (result.explanation === undefined) return traceLines(result);
+  return [...timelineLines(result), ...remarkLines(result)];
 }
 
 /** The explanation of a failure as plain text, if it has one. */
 export function explanationLines({ explanation }: RequirementReport): string[] {
   if (explanation === undefined) return [];
   return [explanation.summary, ...explanation.lines.map((line) => `  ${line}`)];
+}
+
+function timelineLines({ timeline }: RequirementReport): string[] {
+  if (timeline === undefined) return [];
+  return [...timeline, "(each bar runs from a call to its return, and time runs to the right)"];
 }
 
 function remarkLines({ failureKind, passedAlone, remarks = [] }: RequirementReport): string[] {

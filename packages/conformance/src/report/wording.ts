@@ -1,9 +1,10 @@
 /** The words for results and verdicts, which all formats share. */
 
+import { plural } from "../checks/scenarios/plural.ts";
 import { type Profile, profiles } from "../requirements/requirement.ts";
 import type { Outcome } from "../verdict/outcome.ts";
 import { type ProfileReport, type Report, type SubjectReport } from "../verdict/report.ts";
-import { judgeRun, resultOf, type RunResult } from "../verdict/verdict.ts";
+import { judgeRun, resultOf, type RunResult, type Verdict } from "../verdict/verdict.ts";
 
 /** The label of each outcome. */
 export const outcomeWords: Readonly<Record<Outcome, string>> = {
@@ -30,11 +31,18 @@ export function labelledCounts(counts: ProfileReport): readonly (readonly [strin
   ];
 }
 
+/** For example `12 passed, 1 failed`. */
+export function countWords(counts: ProfileReport): string {
+  return labelledCounts(counts)
+    .filter(([label, count]) => label === "passed" || count > 0)
+    .map(([label, count]) => `${count} ${label}`)
+    .join(", ");
+}
+
 /** The verdict as reports state it. */
-export interface StatedVerdict {
-  readonly isConformant: boolean;
-  /** Whether nothing failed, but the run does not show conformance either. */
-  readonly isUndecided: boolean;
+export interface StatedVerdict extends Verdict {
+  /** Green only with exit status 0. Yellow if no new failure was found, but neither conformance. */
+  readonly colour: "green" | "yellow" | "red";
   /** For example `Conformant`, or `Not conformant in what was selected`. */
   readonly words: string;
   /** The subjects that are not conformant, or all of them if there are none. */
@@ -43,9 +51,10 @@ export interface StatedVerdict {
 
 export function verdictOf(report: Report): StatedVerdict {
   const scope = isPartialRun(report) ? " in what was selected" : "";
-  const { result, exitStatus } = judgeRun(report);
-  const isOnlyKnown = judgeRun(report, true).exitStatus === 0;
+  const verdict = judgeRun(report);
+  const isOnlyKnown = report.subjects.every((each) => resultOf(each, true) !== "inconclusive");
   const words: Record<RunResult, string> = {
+    error: "Could not finish",
     failed: `Not conformant${scope}`,
     interrupted: "Interrupted",
     "nothing-applies": "No selected requirement applies",
@@ -62,11 +71,16 @@ export function verdictOf(report: Report): StatedVerdict {
     return own !== "conformant" && own !== "needs-subject-file";
   });
   return {
-    isConformant: exitStatus === 0,
-    isUndecided: exitStatus === 2,
-    words: words[result],
+    ...verdict,
+    colour: colourOf(verdict),
+    words: words[verdict.result],
     subjects: named.length > 0 ? named : report.subjects,
   };
+}
+
+function colourOf({ result, exitStatus }: Verdict): StatedVerdict["colour"] {
+  if (exitStatus === 0) return result === "known-failures" ? "yellow" : "green";
+  return exitStatus === 1 || result === "failed" || result === "error" ? "red" : "yellow";
 }
 
 /** The profiles with at least one selected requirement, in report order. */
@@ -92,11 +106,16 @@ export function selectionWords({ selection }: Report): string | undefined {
 }
 
 /** Says why the run ended early. Returns undefined if it did not. */
-export function stoppedWords({ stopped, subjects }: Report): string | undefined {
-  if (stopped === undefined) return undefined;
+export function stoppedWords({ stopped, error, signal, subjects }: Report): string | undefined {
+  const reasons: string[] = [];
+  if (error !== undefined) reasons.push(error);
+  if (signal !== undefined) reasons.push(`the run was interrupted by ${signal}`);
+  if (stopped === "bail") reasons.push("--bail stopped the run");
+  if (stopped === "interrupted" && reasons.length === 0) reasons.push("the run was interrupted");
+  if (reasons.length === 0) return undefined;
   const count = subjects.flatMap(({ requirements }) => requirements.filter((r) => r.notRun)).length;
-  const why = stopped === "bail" ? "--bail stopped the run" : "the run was interrupted";
-  return `${why}; ${count} ${count === 1 ? "requirement" : "requirements"} did not run`;
+  if (count > 0) reasons.push(`${plural(count, "requirement")} did not run`);
+  return reasons.join("; ");
 }
 
 /** The tested packages, such as `engenho-backend-mine@1.2.0`, each once. */

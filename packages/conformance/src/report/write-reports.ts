@@ -1,9 +1,10 @@
 /** Writes report files to a directory. */
 
-import { rename, rm, writeFile } from "node:fs/promises";
+import { renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { makeDirectory } from "../stores/make-directory.ts";
-import { type ReportFormat, reportFormats, renderReport } from "./formats.ts";
+import { renderFile } from "./formats.ts";
+import { filesOf, type ReportFormat, reportFormats } from "./report-files.ts";
 import type { Report } from "../verdict/report.ts";
 
 /**
@@ -19,26 +20,35 @@ export async function writeReports(
   formats: readonly ReportFormat[] = reportFormats,
 ): Promise<readonly string[]> {
   await makeDirectory(directory);
-  const paths: string[] = [];
-  for (const format of reportFormats) {
-    if (!formats.includes(format)) continue;
-    for (const [name, text] of Object.entries(renderReport(report, format))) {
-      const path = join(directory, name);
-      await replaceFile(path, text);
-      paths.push(path);
-    }
-  }
-  return paths;
+  return writeReportFiles(report, directory, formats);
+}
+
+/** Like {@link writeReports}, but synchronous, and for a directory that exists. */
+export function writeReportFiles(
+  report: Report,
+  directory: string,
+  formats?: readonly ReportFormat[],
+): readonly string[] {
+  return filesOf(formats).map((name) => {
+    const path = join(directory, name);
+    replaceFile(path, renderFile(report, name));
+    return path;
+  });
 }
 
 /** Replaces a file atomically. */
-export async function replaceFile(path: string, text: string): Promise<void> {
-  const draft = `${path}.${process.pid}.tmp`;
+export function replaceFile(path: string, text: string): void {
+  const draft = draftOf(path);
   try {
-    await writeFile(draft, text);
-    await rename(draft, path);
+    writeFileSync(draft, text);
+    renameSync(draft, path);
   } catch (error) {
-    await rm(draft, { force: true });
+    rmSync(draft, { force: true });
     throw error;
   }
+}
+
+/** Where a file is written before it gets its name. */
+export function draftOf(path: string): string {
+  return `${path}.${process.pid}.tmp`;
 }

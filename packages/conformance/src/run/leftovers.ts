@@ -7,6 +7,7 @@ import { makeDirectory } from "../stores/make-directory.ts";
 import { type Removal, removeLeftovers } from "../stores/store-notes.ts";
 import { errorLine } from "../subject/error-line.ts";
 import { refuseSameNames } from "../subject/refuse-same-names.ts";
+import { safeName, safeText } from "../subject/safe-text.ts";
 import { moduleOf } from "../subject/subject-source.ts";
 import type { Subject } from "../subject/subject.ts";
 import { cachePathOf, type Label } from "./cache-path.ts";
@@ -74,7 +75,8 @@ export async function withStoreNotes<T>(
 export async function cleanUp({ subject, directory }: NotedSubject, print: Print): Promise<void> {
   if (directory === undefined) return;
   const { removed } = await removeNoted(subject, directory, "open", print);
-  if (removed > 0) print(`${subject.name}: removed ${plural(removed, "leftover test store")}`);
+  if (removed > 0)
+    print(`${safeName(subject.name)}: removed ${plural(removed, "leftover test store")}`);
 }
 
 export async function removeNoted(
@@ -87,7 +89,8 @@ export async function removeNoted(
     removed: 0,
     problems: [errorLine(error)],
   }));
-  for (const problem of removal.problems) print(`A test store may be left behind: ${problem}`);
+  for (const problem of removal.problems)
+    print(`A test store may be left behind: ${safeText(problem)}`);
   return removal;
 }
 

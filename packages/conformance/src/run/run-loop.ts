@@ -18,6 +18,7 @@ import { Admission, handleLimit } from "./admission.ts";
 import { describeRequirement } from "./describe-requirement.ts";
 import type { Executor } from "./executor.ts";
 import type { PreparedSubject } from "./prepare/prepare-subject.ts";
+import { safeOutcome } from "./safe-outcome.ts";
 import { schedule, split, type Task } from "./schedule.ts";
 
 export interface LoopOptions {
@@ -86,6 +87,10 @@ export class RunLoop {
 
   /** Judges a requirement, once every check that could make its failures known ones has ended. */
   async outcome(requirement: Requirement): Promise<RequirementOutcome> {
+    return safeOutcome(await this.#judge(requirement));
+  }
+
+  async #judge(requirement: Requirement): Promise<RequirementOutcome> {
     const { suite, executor, knownFlaky: flaky } = this.#options;
     const reasons = this.#reasons;
     const failures: Failure[] = [];
@@ -109,7 +114,7 @@ export class RunLoop {
 
   /** Finds out whether a failure also occurs alone. That sets `passedAlone`, and no status. */
   async confirm(requirement: Requirement, signal: AbortSignal): Promise<void> {
-    const { report } = await this.outcome(requirement);
+    const { report } = await this.#judge(requirement);
     const attempts = await this.#attemptsOf(requirement);
     const hadCompany = this.#progress.size > 1 || attempts.length > 1;
     const cause = causeOf(report);

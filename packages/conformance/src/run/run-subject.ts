@@ -1,17 +1,13 @@
 /** Runs the selected requirements against one subject, several at a time. */
 
-import { whyNotApplicable } from "../requirements/applicability.ts";
 import type { Requirement } from "../requirements/requirement.ts";
-import { openFileGaps } from "../stores/leaks/open-files.ts";
 import { waitUntil } from "../stores/timing/deadline.ts";
-import { packageOf } from "../subject/package-of.ts";
 import { failsRun, type RequirementOutcome } from "../verdict/outcome.ts";
-import type { RequirementReport, SubjectReport } from "../verdict/report.ts";
-import { summarizeProfiles } from "../verdict/summarize-profiles.ts";
-import { missingHooks } from "./prepare/missing-hooks.ts";
+import type { SubjectReport } from "../verdict/report.ts";
 import type { PreparedSubject } from "./prepare/prepare-subject.ts";
 import { type LoopOptions, RunLoop } from "./run-loop.ts";
 import { stagesOf } from "./schedule.ts";
+import type { SubjectRecord } from "./subject-record.ts";
 
 /** A progress event of a run. */
 export type RunEvent =
@@ -52,8 +48,7 @@ export interface SubjectRun extends LoopOptions {
   /** The selected requirements, including those that do not apply. */
   readonly selected: readonly Requirement[];
   readonly observe: (event: RunEvent) => void;
-  /** Errors that belong to no requirement. The caller adds to it during the run. */
-  readonly errors: string[];
+  readonly record: SubjectRecord;
 }
 
 /** The requirements that apply, given the backend's capabilities and the subject's hooks. */
@@ -81,65 +76,34 @@ export function staleKnownFailures(
   });
 }
 
-/** Returns the subject's report, with the results in suite order. */
-export async function runSubject(
-  prepared: PreparedSubject,
-  run: SubjectRun,
-): Promise<SubjectReport> {
-  const { errors, observe, selected } = run;
+/** Checks the requirements that apply, and adds their results to the record. */
+export async function runSubject(prepared: PreparedSubject, run: SubjectRun): Promise<void> {
+  const { record, observe, selected } = run;
   const { name } = prepared.subject;
-  const started = performance.now();
-  errors.push(...staleKnownFailures(prepared, run.suite, run.knownFailures));
+  record.startedMs = performance.now();
+  record.errors.push(...staleKnownFailures(prepared, run.suite, run.knownFailures));
   const chosen = applicable(selected, prepared);
-  const unmet = selected.flatMap((each) => {
-    const reason = whyNotApplicable(each, prepared.capabilities, prepared.subject);
-    return reason === undefined ? [] : [[each.id, reason] as const];
-  });
   observe({
     type: "subject-start",
     subject: name,
     count: chosen.length,
     notApplicable: selected.length - chosen.length,
-    ...(unmet.length > 0 && { notApplicableReasons: Object.fromEntries(unmet) }),
+    ...(record.unmet.size > 0 && { notApplicableReasons: Object.fromEntries(record.unmet) }),
   });
-  const reports = await runAll(prepared, chosen, run);
+  await runAll(prepared, chosen, run);
   // Give uncaught errors from the last requirement time to surface.
   await waitUntil(() => true, 0);
-  errors.push(...run.executor.takeErrors());
-
-  const requirements = reports.filter(({ notApplicable }) => notApplicable !== true);
-  const reasons = reports
-    .filter(({ notApplicable }) => notApplicable === true)
-    .map(({ id, message = "" }) => [id, message] as const);
-  const hooks = missingHooks(prepared, selected);
-  const tested = packageOf(prepared.subject);
-  const report: SubjectReport = {
-    name,
-    backend: prepared.backend,
-    ...(tested !== undefined && { package: tested }),
-    capabilities: prepared.capabilities,
-    profiles: summarizeProfiles(requirements, errors.length > 0, selected),
-    requirements,
-    notApplicable: selected.length - requirements.length,
-    ...(reasons.length > 0 && { notApplicableReasons: Object.fromEntries(reasons) }),
-    ...(hooks.length > 0 && { missingHooks: hooks.map(({ hook }) => hook) }),
-    notJudged: [
-      ...hooks.map(({ hook, untested }) => `${untested} (the subject has no ${hook})`),
-      ...openFileGaps(),
-    ],
-    errors: [...errors],
-    durationMs: Math.round(performance.now() - started),
-  };
-  observe({ type: "subject-end", subject: name, report });
-  return report;
+  record.errors.push(...run.executor.takeErrors());
+  record.endedMs = performance.now();
+  observe({ type: "subject-end", subject: name, report: record.report() });
 }
 
 async function runAll(
   prepared: PreparedSubject,
   chosen: readonly Requirement[],
   run: SubjectRun,
-): Promise<RequirementReport[]> {
-  const { bail, observe } = run;
+): Promise<void> {
+  const { bail, observe, record } = run;
   const signal = bail === undefined ? run.signal : AbortSignal.any([run.signal, bail.signal]);
   const loop = new RunLoop(prepared, chosen, { ...run, signal });
   const ended: { requirement: Requirement; calls: number }[] = [];
@@ -147,6 +111,7 @@ async function runAll(
     loop.start(stage);
     const results = stage.map(async (requirement) => {
       const outcome = await loop.outcome(requirement);
+      record.results.set(requirement.id, outcome.report);
       if (outcome.report.notRun !== true)
         observe({ type: "requirement-end", subject: prepared.subject.name, outcome });
       if (failsRun(outcome.report)) bail?.abort();
@@ -157,5 +122,5 @@ async function runAll(
   // The shortest failure of each cause is the cheapest to repeat, and the one that reports show.
   for (const { requirement } of ended.toSorted((a, b) => a.calls - b.calls))
     if (run.repeatsFailures) await loop.confirm(requirement, run.signal);
-  return await Promise.all(chosen.map(async (each) => (await loop.outcome(each)).report));
+  for (const each of chosen) record.results.set(each.id, (await loop.outcome(each)).report);
 }

@@ -1,41 +1,22 @@
 /** Runs the suite against one or more subjects and builds the report. */
 
 import type { Requirement } from "../requirements/requirement.ts";
-import { type CheckOptions, resolveSettings } from "../stores/check-settings.ts";
+import { resolveSettings } from "../stores/check-settings.ts";
 import { trackHandles } from "../stores/leaks/handle-tracker.ts";
 import { captureStrayErrors, strayErrorLine } from "../stores/leaks/stray-errors.ts";
 import { CannotRunError } from "../subject/cannot-run-error.ts";
 import { refuseSameNames } from "../subject/refuse-same-names.ts";
 import type { Subject } from "../subject/subject.ts";
-import type { Report, SubjectReport } from "../verdict/report.ts";
+import type { Report } from "../verdict/report.ts";
 import { concurrencyFor } from "./admission.ts";
-import { describeRequirement } from "./describe-requirement.ts";
-import { currentEnvironment } from "./environment.ts";
 import { type Executor, inProcessExecutor } from "./executor.ts";
-import { kitVersion } from "./kit-version.ts";
 import { noteSubject, printToStderr, withStoreNotes } from "./leftovers.ts";
 import { type PreparedSubject, prepareSubject } from "./prepare/prepare-subject.ts";
 import type { LoopOptions } from "./run-loop.ts";
-import { applicable, type RunEvent, runSubject } from "./run-subject.ts";
-import { type Selection, selectRequirements } from "./select-requirements.ts";
-
-/** The options of {@link runSuite}. All have defaults. */
-export interface RunOptions extends Selection, CheckOptions {
-  /** The number of requirements checked at once. Default: a quarter of `maxHandles`, 8 to 32. */
-  readonly concurrency?: number | undefined;
-  /** Receives progress events. */
-  readonly observe?: ((event: RunEvent) => void) | undefined;
-  /** Stop at the first failure that makes a subject not conformant. */
-  readonly bail?: boolean | undefined;
-  /** Repeat failures alone at the end, and set `passedAlone` if they then pass. Default: true. */
-  readonly repeatFailures?: boolean | undefined;
-  /** Accepted bugs of every subject, in addition to its own `knownFailures`. */
-  readonly knownFailures?: Readonly<Record<string, string>> | undefined;
-  /** The ids of requirements that are accepted whether they fail or pass. */
-  readonly knownFlaky?: readonly string[] | undefined;
-  /** Stops the run. The report then has the results so far, and marks the rest as not run. */
-  readonly signal?: AbortSignal | undefined;
-}
+import type { RunOptions } from "./run-options.ts";
+import { RunRecord } from "./run-record.ts";
+import { applicable, runSubject } from "./run-subject.ts";
+import type { SubjectRecord } from "./subject-record.ts";
 
 /**
  * Checks each subject against the selected requirements that apply to it. Failures go into the
@@ -60,18 +41,25 @@ export async function runSuite(
   });
 }
 
-/** Like {@link runSuite}, with the checks running on the given executor. */
+/**
+ * Like {@link runSuite}, with the checks running on the given executor.
+ *
+ * @param record Receives each result as it is judged.
+ */
 export async function runSuiteOn(
   executor: Executor,
   subjects: readonly Subject[],
   suite: readonly Requirement[],
   options: RunOptions,
+  record: RunRecord = new RunRecord(
+    subjects.map(({ name }) => name),
+    suite,
+    options,
+    executor.processes,
+  ),
 ): Promise<Report> {
-  const date = new Date().toISOString();
-  const { settings } = executor;
-  const selected = selectRequirements(suite, options);
+  const { selected, bail } = record;
   refuseSameNames(subjects);
-  const bail = new AbortController();
 
   let currentErrors: string[] = [];
   const stopCapturing = captureStrayErrors((error, scope) => {
@@ -79,18 +67,20 @@ export async function runSuiteOn(
   });
   const stopTracking = trackHandles();
   try {
-    const runs: { prepared: PreparedSubject; errors: string[] }[] = [];
-    for (const subject of subjects) {
-      currentErrors = [];
-      runs.push({ prepared: await prepareSubject(subject, settings), errors: currentErrors });
+    const runs: { prepared: PreparedSubject; own: SubjectRecord }[] = [];
+    for (const [index, subject] of subjects.entries()) {
+      const own = record.subjects[index] as SubjectRecord;
+      currentErrors = own.errors;
+      const prepared = await prepareSubject(subject, executor.settings);
+      own.describe(prepared);
+      runs.push({ prepared, own });
     }
     if (runs.every(({ prepared }) => applicable(selected, prepared).length === 0)) {
       throw new CannotRunError("no requirement is selected that applies");
     }
-    const reports: SubjectReport[] = [];
-    for (const { prepared, errors } of runs) {
-      currentErrors = errors;
-      const report = await runSubject(prepared, {
+    for (const { prepared, own } of runs) {
+      currentErrors = own.errors;
+      await runSubject(prepared, {
         selected,
         suite,
         executor,
@@ -99,31 +89,10 @@ export async function runSuiteOn(
         ...knownBugsOf(prepared.subject, options),
         repeatsFailures: options.repeatFailures ?? true,
         observe: options.observe ?? (() => {}),
-        errors,
+        record: own,
       });
-      reports.push(report);
     }
-    const isIncomplete = reports.some(({ requirements }) => requirements.some((r) => r.notRun));
-    return {
-      schema: "engenho.conformance/v1",
-      kit: { version: kitVersion() },
-      date,
-      seed: settings.seed,
-      full: settings.full,
-      settings: {
-        ...(settings.full && options.full === undefined && { fullBecauseOfCi: true }),
-        ...(settings.lives.seconds !== undefined && { scenarioSeconds: settings.lives.seconds }),
-        ...(settings.lives.keepsLimits === true && { quick: true }),
-        ...(options.life !== undefined && { scenario: options.life }),
-        timeoutMs: settings.timeoutMs,
-        workers: executor.processes,
-      },
-      ...(isIncomplete && { stopped: bail.signal.aborted ? "bail" : "interrupted" }),
-      selection: describeSelection(suite, selected, options),
-      environment: currentEnvironment(),
-      requirements: selected.map(describeRequirement),
-      subjects: reports,
-    };
+    return record.report();
   } finally {
     stopTracking();
     stopCapturing();
@@ -137,21 +106,4 @@ export function knownBugsOf(
 ): Pick<LoopOptions, "knownFailures" | "knownFlaky"> {
   const flaky = Object.fromEntries(knownFlaky.map((id) => [id, "accepted as flaky"]));
   return { knownFailures: { ...flaky, ...knownFailures, ...subject.knownFailures }, knownFlaky };
-}
-
-function describeSelection(
-  suite: readonly Requirement[],
-  selected: readonly Requirement[],
-  { profiles, filter, ids, smoke }: Selection,
-): Report["selection"] {
-  const skipped = selectRequirements(suite, { profiles, filter, ids, smoke })
-    .filter((requirement) => !selected.includes(requirement))
-    .map(({ id }) => id);
-  return {
-    profiles: profiles ?? null,
-    filter: filter ?? null,
-    ...(smoke === true && { smoke }),
-    ...(ids !== undefined && { ids }),
-    ...(skipped.length > 0 && { skipped }),
-  };
 }

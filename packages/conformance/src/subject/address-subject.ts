@@ -1,12 +1,13 @@
 /** Builds a subject from a store address, using the plugin's `testing` member. */
 
-import { redactAddress, redactMessage, type StoreLocation } from "@engenho/sdk";
+import { redactAddress, type StoreLocation } from "@engenho/sdk";
 import { pluginModules } from "@engenho/sdk/internal";
 import { hasScheme, PluginRegistry, type ResolvedAddress } from "@engenho/sdk/plugins";
 import { CannotRunError } from "./cannot-run-error.ts";
 import { errorLine } from "./error-line.ts";
 import { type AddressSubject, pluginModule } from "./package-of.ts";
 import { scratchSubject } from "./plugin-subject.ts";
+import { protectAddress } from "./secrets.ts";
 import { shownAddress } from "./shown-address.ts";
 import { notingDirectory } from "./start-directory.ts";
 import type { Subject } from "./subject.ts";
@@ -18,6 +19,7 @@ import { type AddressSource, rememberSource } from "./subject-source.ts";
  */
 export async function addressSubject(source: AddressSource): Promise<Subject> {
   const { address } = source;
+  protectAddress(address);
   const { scheme, plugin, registry } = await resolveAddress(source);
   const locate = async (text: string): Promise<StoreLocation> => {
     const resolved = await registry.resolve(text);
@@ -56,6 +58,6 @@ async function loadAddress({ address, backends }: AddressSource): Promise<Resolv
     const registry = new PluginRegistry({ backends, from: import.meta.url });
     return { ...(await registry.resolve(address)), registry };
   } catch (error) {
-    throw new CannotRunError(redactMessage(errorLine(error), address), { cause: error });
+    throw new CannotRunError(errorLine(error), { cause: error });
   }
 }

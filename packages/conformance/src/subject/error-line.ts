@@ -2,25 +2,36 @@
 
 import { inspect, stripVTControlCharacters } from "node:util";
 import { BackendError } from "@engenho/sdk";
+import { shorten } from "./safe-text.ts";
+import { longestSecret, maskSecrets } from "./secrets.ts";
 
-/** Only a message that embeds a large body is longer. Its middle is dropped, never its end. */
-const lengthLimit = 4_000;
+/** The most characters of a message that are parsed, and of an error with its stack and causes. */
+const longestError = 40_000;
 
 /** Returns the error's message on one line, with its root cause or its counterexample. */
 export function errorLine(error: unknown): string {
-  const message =
-    error instanceof Error ? error.message || error.name : inspect(error, { depth: 1 });
-  const text = stripVTControlCharacters(message).trim();
+  const message = error instanceof Error ? error.message || error.name : inspectBriefly(error, 1);
+  const text = plainText(message).trim();
   const line =
     propertyLine(text, error) ??
     lookalikePrefix(text, error) + withRootCause(firstStatement(text), error);
-  if (line.length <= lengthLimit) return line;
-  return `${line.slice(0, lengthLimit / 2)}…${line.slice(1 - lengthLimit / 2)}`;
+  return shorten(line);
 }
 
 /** Formats the error with its stack, causes and fields. */
 export function errorDetails(error: unknown): string {
-  return stripVTControlCharacters(inspect(error, { depth: 4 }));
+  return inspectBriefly(error, 4);
+}
+
+/** `inspect` cuts a long string, perhaps through a secret, so what precedes a cut is dropped. */
+function inspectBriefly(value: unknown, depth: number): string {
+  const parts = plainText(inspect(value, { depth })).split(/(?=['"`]\.{3} \d+ more character)/);
+  const last = parts.pop();
+  return [...parts.map((part) => maskSecrets(part).slice(0, -longestSecret)), last].join("");
+}
+
+function plainText(text: string): string {
+  return stripVTControlCharacters(shorten(text, longestError));
 }
 
 /** The error followed by its causes, outermost first. */
@@ -40,9 +51,7 @@ export function causeChain(error: unknown): Error[] {
 function withRootCause(line: string, error: unknown): string {
   const root = causeChain(error).slice(1).at(-1);
   if (root === undefined) return line;
-  const reason = firstStatement(
-    stripVTControlCharacters(BackendError.is(root) ? root.reason : root.message),
-  );
+  const reason = firstStatement(plainText(BackendError.is(root) ? root.reason : root.message));
   return line.includes(reason) ? line : `${line} (caused by: ${reason})`;
 }
 
@@ -73,7 +82,9 @@ function propertyLine(text: string, error: unknown): string | undefined {
   const counterexample = /^Counterexample: (.*)$/m.exec(text)?.[1];
   return [
     cause === undefined ? head : `${head}: ${errorLine(cause)}`,
-    ...(counterexample === undefined ? [] : [`counterexample ${shorten(plain(counterexample))}`]),
+    ...(counterexample === undefined
+      ? []
+      : [`counterexample ${shortValue(plain(counterexample))}`]),
     ...(replay === undefined ? [] : [`fast-check ${replay}`]),
   ].join("; ");
 }
@@ -85,6 +96,6 @@ function plain(value: string): string {
     .replace(/schedulerFor\(\)`$/, "a schedule]");
 }
 
-function shorten(value: string): string {
+function shortValue(value: string): string {
   return value.length > 160 ? `${value.slice(0, 159)}…` : value;
 }

@@ -11,6 +11,7 @@ import {
 } from "@engenho/sdk";
 import { CannotRunError } from "./cannot-run-error.ts";
 import { CopyError } from "./copy-error.ts";
+import { protectAddress } from "./secrets.ts";
 import { storeName } from "./store-name.ts";
 import {
   directoryOf,
@@ -51,6 +52,7 @@ export async function pluginSubject(
   address: string,
   { damage: extraDamage, ...hooks }: ExtraHooks = {},
 ): Promise<Subject> {
+  protectAddress(address);
   const [scheme = address] = address.split(":", 1);
   const subject = await scratchSubject({
     scheme,

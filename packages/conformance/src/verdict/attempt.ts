@@ -22,7 +22,7 @@ export interface Problem extends Symptom {
   /** What the report shows about it. It never affects a result. */
   readonly trace?: Pick<
     RequirementReport,
-    "story" | "life" | "calls" | "callCount" | "explanation" | "remarks"
+    "story" | "life" | "calls" | "callCount" | "explanation" | "remarks" | "timeline"
   >;
   /** Stacks and causes, for `--verbose`. */
   readonly details?: string;

@@ -90,6 +90,8 @@ export interface RequirementReport {
   };
   /** Facts that may help without an explanation, such as where an error was thrown. */
   readonly remarks?: readonly string[];
+  /** The calls of a concurrent history that contradict each other, drawn as one bar a line. */
+  readonly timeline?: readonly string[];
   /** The trace of a failed scenario, one line per step. */
   readonly story?: readonly string[];
   /** The calls that led to the failure. Of a long history, only the most relevant ones. */
@@ -158,7 +160,7 @@ export interface SubjectReport {
    * with any secrets masked.
    */
   readonly program?: readonly string[];
-  /** The backend's own name. */
+  /** The backend's own name. It is empty if the run broke off before a store was opened. */
   readonly backend: string;
   /** The package that contains the plugin, or else the subject's module, if it has a version. */
   readonly package?: {
@@ -167,7 +169,10 @@ export interface SubjectReport {
     /** Its version in package.json. */
     readonly version: string;
   };
-  /** The capabilities that the backend declares. They decide which requirements apply. */
+  /**
+   * The capabilities that the backend declares. They decide which requirements apply. The object is
+   * empty if the run broke off before a store was opened.
+   */
   readonly capabilities: Capabilities;
   /** The profiles in which at least one selected requirement applies. */
   readonly profiles: Readonly<Partial<Record<Profile, ProfileReport>>>;
@@ -175,7 +180,7 @@ export interface SubjectReport {
   readonly requirements: readonly RequirementReport[];
   /** The number of selected requirements that do not apply. */
   readonly notApplicable: number;
-  /** The reason, by requirement id, where a check found at run time that it does not apply. */
+  /** Why each of them does not apply, by requirement id. */
   readonly notApplicableReasons?: Readonly<Record<string, string>>;
   /** What was not tested for lack of an optional hook, or on this platform, one line each. */
   readonly notJudged?: readonly string[];
@@ -219,6 +224,28 @@ export interface RunSettings {
 export interface Report {
   /** The schema version. */
   readonly schema: "engenho.conformance/v1";
+  /**
+   * The verdict. It follows from the other fields, so `renderReport` and `writeReports` derive it
+   * again, and a report may be changed or merged before it is written.
+   */
+  readonly result?:
+    | "error"
+    | "failed"
+    | "interrupted"
+    | "nothing-applies"
+    | "incomplete"
+    | "known-failures"
+    | "inconclusive"
+    | "needs-subject-file"
+    | "conformant";
+  /** The exit status of the `conformance` command for this run. Only 0 is a pass. */
+  readonly exitStatus?: number;
+  /** The error that kept the command from finishing the run, if there was one. */
+  readonly error?: string;
+  /** The signal that stopped the command, if there was one. */
+  readonly signal?: "SIGHUP" | "SIGINT" | "SIGTERM";
+  /** Set by `--known-failure` and `--known-flaky`, with which known failures give status 0. */
+  readonly acceptsKnownFailures?: true;
   /** The suite that produced the report. */
   readonly kit: {
     /** The version of `@engenho/conformance`. */
@@ -234,7 +261,7 @@ export interface Report {
   readonly full: boolean;
   /** The other settings of the run. */
   readonly settings?: RunSettings;
-  /** Why the run ended early, if it did: `--bail` after a failure, or a signal such as Ctrl-C. */
+  /** Why requirements did not run: `--bail` after a failure, or else a signal or an error. */
   readonly stopped?: "bail" | "interrupted";
   /** How the command was invoked, such as `npx conformance`. */
   readonly command?: string;
@@ -264,8 +291,9 @@ export interface Report {
   readonly subjects: readonly SubjectReport[];
 }
 
-/** Whether every profile of every subject is conformant. */
+/** Whether the run finished, and every profile of every subject is conformant. */
 export function isConformant(report: Report): boolean {
+  if (report.error !== undefined || report.signal !== undefined) return false;
   return report.subjects.every(
     ({ profiles, errors }) =>
       errors.length === 0 &&

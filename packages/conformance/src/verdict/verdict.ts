@@ -3,8 +3,12 @@
 import { decides, failsRun, outcomeOf } from "./outcome.ts";
 import type { Report, SubjectReport } from "./report.ts";
 
+export type RunResult = NonNullable<Report["result"]>;
+export type StopSignal = NonNullable<Report["signal"]>;
+
 /** The exit status for each result of a subject or a run, from the worst to the best. */
-const exitStatuses = {
+const exitStatuses: Readonly<Record<RunResult, number>> = {
+  error: 2,
   failed: 1,
   interrupted: 2,
   "nothing-applies": 2,
@@ -13,27 +17,50 @@ const exitStatuses = {
   inconclusive: 2,
   "needs-subject-file": 0,
   conformant: 0,
-} as const;
+};
 
-export type RunResult = keyof typeof exitStatuses;
+/** As in a shell: 128 plus the signal's number. */
+const signalStatuses: Readonly<Record<StopSignal, number>> = {
+  SIGHUP: 129,
+  SIGINT: 130,
+  SIGTERM: 143,
+};
+
+/** The signals that stop a run in an orderly way. */
+export const stopSignals: readonly StopSignal[] = Object.keys(signalStatuses) as StopSignal[];
 
 export interface Verdict {
   readonly result: RunResult;
-  readonly exitStatus: 0 | 1 | 2;
+  readonly exitStatus: number;
 }
 
-/** @param acceptsKnown Whether a known failure counts as a pass, as with `--known-failure`. */
-export function judgeRun(
-  { subjects, stopped }: Pick<Report, "subjects" | "stopped">,
-  acceptsKnown: boolean = false,
-): Verdict {
+/** The fields of a report that decide its verdict. */
+type Facts = Pick<Report, "subjects" | "stopped" | "error" | "signal" | "acceptsKnownFailures">;
+
+/** The only source of a verdict, for the exit status and for every output. */
+export function judgeRun(run: Facts): Verdict {
+  const result = worstResult(run, false);
+  if (run.signal !== undefined) return { result, exitStatus: signalStatuses[run.signal] };
+  return { result, exitStatus: exitStatuses[worstResult(run, run.acceptsKnownFailures === true)] };
+}
+
+/** The report with its verdict, which comes first for those who read the file. */
+export function withVerdict(report: Report): Report {
+  const { schema, result: _result, exitStatus: _exitStatus, ...rest } = report;
+  return { schema, ...judgeRun(report), ...rest };
+}
+
+function worstResult(
+  { subjects, stopped, error, signal }: Facts,
+  acceptsKnown: boolean,
+): RunResult {
   const results = new Set(subjects.map((subject) => resultOf(subject, acceptsKnown)));
-  if (stopped !== undefined) results.add("interrupted");
+  if (error !== undefined) results.add("error");
+  if (stopped !== undefined || signal !== undefined) results.add("interrupted");
   if (subjects.every(({ requirements }) => requirements.length === 0))
     results.add("nothing-applies");
   const worstFirst = Object.keys(exitStatuses) as RunResult[];
-  const result = worstFirst.find((each) => results.has(each)) ?? "conformant";
-  return { result, exitStatus: exitStatuses[result] };
+  return worstFirst.find((each) => results.has(each)) ?? "conformant";
 }
 
 /** The result of one subject. */

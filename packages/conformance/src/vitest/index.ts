@@ -10,7 +10,8 @@ import { cleanUp, noteDirectoriesOf, noteSubject, printToStderr } from "../run/l
 import { type PreparedSubject, prepareSubject } from "../run/prepare/prepare-subject.ts";
 import { RunLoop } from "../run/run-loop.ts";
 import { applicable, staleKnownFailures } from "../run/run-subject.ts";
-import { knownBugsOf, type RunOptions } from "../run/run-suite.ts";
+import type { RunOptions } from "../run/run-options.ts";
+import { knownBugsOf } from "../run/run-suite.ts";
 import { stagesOf } from "../run/schedule.ts";
 import { selectRequirements } from "../run/select-requirements.ts";
 import {
@@ -22,7 +23,8 @@ import { isChildRemedy } from "../stores/children/start-child.ts";
 import { trackHandles } from "../stores/leaks/handle-tracker.ts";
 import { captureStrayErrors } from "../stores/leaks/stray-errors.ts";
 import { CannotRunError } from "../subject/cannot-run-error.ts";
-import { errorLine } from "../subject/error-line.ts";
+import { errorDetails, errorLine } from "../subject/error-line.ts";
+import { safeLines, safeText } from "../subject/safe-text.ts";
 import type { Subject } from "../subject/subject.ts";
 import { decides, failsRun } from "../verdict/outcome.ts";
 import { failure, notTested, skipReason } from "./failure.ts";
@@ -92,7 +94,9 @@ function declareFailure(selected: readonly Requirement[], cause: unknown): void 
   const advice =
     "the first store is opened while vitest collects the tests, before any beforeAll: start a server in globalSetup, and skip the suite with a plain if";
   beforeAll(() => {
-    throw new CannotRunError(`${errorLine(cause)}; ${advice}`, { cause });
+    // Vitest prints the cause.
+    const details = safeLines(errorDetails(cause));
+    throw new CannotRunError(`${safeText(errorLine(cause))}; ${advice}`, { cause: details });
   });
   declareTests(selected, ({ skip }) => skip());
 }

@@ -50,7 +50,7 @@ export function satisfiesCommand(
     errors: [],
     durationMs: 0,
   };
-  return judgeRun({ subjects: [alone] }, true).exitStatus === 0;
+  return judgeRun({ subjects: [alone], acceptsKnownFailures: true }).exitStatus === 0;
 }
 
 /** @param reasons Why each requirement was not tested, by its id. */

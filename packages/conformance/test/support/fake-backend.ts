@@ -2,7 +2,8 @@
 
 import { defaultCapabilities, type StoreBackend } from "@engenho/sdk";
 import type { Requirement } from "../../src/requirements/requirement.ts";
-import { type RunOptions, runSuite } from "../../src/run/run-suite.ts";
+import type { RunOptions } from "../../src/run/run-options.ts";
+import { runSuite } from "../../src/run/run-suite.ts";
 import { completeContext } from "../../src/stores/complete-context.ts";
 import type { Context } from "../../src/stores/context.ts";
 import type { Subject } from "../../src/subject/subject.ts";

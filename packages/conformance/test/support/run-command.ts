@@ -1,6 +1,7 @@
 /** Runs the command from source, as a process of its own. */
 
 import { type ChildProcess, spawn } from "node:child_process";
+import { once } from "node:events";
 import { PassThrough } from "node:stream";
 import { fileURLToPath } from "node:url";
 import { main } from "../../src/cli/main.ts";
@@ -56,6 +57,8 @@ export async function runHere(args: readonly string[]): Promise<CommandRun> {
 async function text(stream: NodeJS.ReadableStream): Promise<string> {
   let all = "";
   stream.setEncoding("utf8");
-  for await (const part of stream) all += String(part);
+  stream.on("data", (part) => (all += String(part)));
+  // A test may close the stream early.
+  await once(stream, "close");
   return all;
 }

@@ -3,7 +3,7 @@
 import { isVoid, type Operation } from "./operation.ts";
 import { absent } from "./resource-model.ts";
 import { searchOrder } from "./search.ts";
-import { type IllegalHistory, shortestIllegal } from "./shortest-illegal.ts";
+import { type IllegalHistory, shorteningSteps, shortestIllegal } from "./shortest-illegal.ts";
 import { showHistory } from "./show-history.ts";
 
 /** Limits for {@link checkLinearizability}. */
@@ -45,12 +45,6 @@ export type LinearizabilityVerdict =
       /** The undecided resources. */
       readonly resources: readonly string[];
     };
-
-/**
- * The step limit of each search while shortening a history. If it is too low, the result is only
- * longer than needed.
- */
-const shorteningSteps = 20_000;
 
 /**
  * Checks linearizability: searches for an order of each resource's calls that explains every result

@@ -22,6 +22,12 @@ import {
 import { absent, anything } from "./resource-model.ts";
 import { searchOrder, type SearchOptions } from "./search.ts";
 
+/**
+ * The step limit of each search while shortening a history. If it is too low, the result is only
+ * longer than needed.
+ */
+export const shorteningSteps = 20_000;
+
 /** A minimal illegal history. */
 export interface IllegalHistory {
   /** The contradicting operations and the writes whose values they show, by call time. */
@@ -44,6 +50,12 @@ export function shortestIllegal(
   return new Shortening(operations, maxSteps).run();
 }
 
+/** The operation with whose return the illegal history of one resource became illegal. */
+export function firstImpossible(operations: readonly Operation[]): Operation | undefined {
+  const prefix = new Shortening(operations, shorteningSteps).shortestPrefix();
+  return definiteOf(prefix).toSorted((a, b) => b.return - a.return)[0];
+}
+
 type Start = Omit<SearchOptions, "maxSteps">;
 
 class Shortening {
@@ -57,7 +69,7 @@ class Shortening {
   }
 
   run(): IllegalHistory {
-    const prefix = this.#shortestPrefix();
+    const prefix = this.shortestPrefix();
     const contradiction = this.#contradiction(prefix);
     const startsEmpty =
       contradiction === undefined && !this.#isIllegal(prefix, { initial: anything });
@@ -71,7 +83,7 @@ class Shortening {
     return { operations, omitted, startsEmpty, steps: this.#steps };
   }
 
-  #shortestPrefix(): readonly Operation[] {
+  shortestPrefix(): readonly Operation[] {
     const ends = definiteOf(this.#all)
       .map((each) => each.return)
       .sort((a, b) => b - a);

@@ -15,8 +15,21 @@ const longestText = 32;
  */
 export function showHistory(operations: readonly Operation[]): readonly string[] {
   const sorted = operations.toSorted(byCall);
+  const bars = drawBars(sorted);
+  return inColumns(
+    sorted.map(({ client, input, result }, index) => [
+      `client ${client}`,
+      bars[index] ?? "",
+      showInput(input),
+      `→ ${showResult(result)}`,
+    ]),
+  );
+}
+
+/** One bar for each interval, on a common axis. */
+export function drawBars(intervals: readonly Pick<Operation, "call" | "return">[]): string[] {
   // At equal times, calls sort before returns, so that those operations overlap.
-  const points = sorted
+  const points = intervals
     .flatMap((each) => [
       { at: each.call, order: 0 },
       { at: each.return, order: 1 },
@@ -27,17 +40,15 @@ export function showHistory(operations: readonly Operation[]): readonly string[]
     at === Infinity
       ? points.length
       : points.findIndex((each) => each.at === at && each.order === order);
-  const bars = sorted.map((each) => {
+  return intervals.map((each) => {
     const [start, end] = [columnOf(each.call, 0), columnOf(each.return, 1)];
     const isOpen = each.return === Infinity;
     return `${" ".repeat(2 * start)}├${"─".repeat(2 * (end - start) - 1)}${isOpen ? "┄" : "┤"}`;
   });
-  const rows = sorted.map(({ client, input, result }, index) => [
-    `client ${client}`,
-    bars[index] ?? "",
-    showInput(input),
-    `→ ${showResult(result)}`,
-  ]);
+}
+
+/** Aligns rows of a caller, a bar, a call and a result. */
+export function inColumns(rows: readonly (readonly string[])[]): string[] {
   const widths = [0, 1, 2].map((column) => widest(rows.map((row) => row[column] ?? "")));
   return rows.map((row) => row.map((cell, column) => cell.padEnd(widths[column] ?? 0)).join("  "));
 }

@@ -4,13 +4,13 @@ import { join } from "node:path";
 import { UsageError } from "@engenho/sdk/internal";
 import { resolveSettings } from "../../stores/check-settings.ts";
 import type { Subject } from "../../subject/subject.ts";
-import { isInteroperable } from "../../interop/interop-report.ts";
+import { type InteropReport, isInteroperable } from "../../interop/interop-report.ts";
 import { runInterop } from "../../interop/run-interop.ts";
 import { replaceFile } from "../../report/write-reports.ts";
-import { makeDirectory } from "../../stores/make-directory.ts";
+import { interopFile } from "../../report/report-files.ts";
 import { loadSubject } from "../../subject/load-subject.ts";
 import { milliseconds, readOptions } from "../read-options.ts";
-import { withReportErrors } from "../report-errors.ts";
+import { prepareReportDirectory, reportError } from "../report-directory.ts";
 import type { Subcommand } from "../subcommand.ts";
 import { startWatchdog } from "../../stores/timing/watchdog.ts";
 import { matrixLines } from "./matrix-lines.ts";
@@ -47,13 +47,14 @@ export const interop: Subcommand = {
     if (positionals.length === 0) throw new UsageError("no subject given");
     const timeoutMs =
       values.timeout === undefined ? undefined : milliseconds("--timeout", values.timeout);
+    const directory =
+      values.report === undefined
+        ? undefined
+        : await prepareReportDirectory(values.report, [interopFile]);
     // Start it first, because importing a subject already runs its code.
     startWatchdog(resolveSettings({ timeoutMs }).timeoutMs);
     const subjects: Subject[] = [];
     for (const path of positionals) subjects.push(await loadSubject(path));
-    const directory = values.report;
-    // Find out before the run whether the report can be written.
-    if (directory !== undefined) await withReportErrors(makeDirectory(directory));
 
     const count = subjects.length * (subjects.length + 1);
     let done = 0;
@@ -68,13 +69,13 @@ export const interop: Subcommand = {
         },
       });
       terminal.status("");
-      const path = directory === undefined ? undefined : join(directory, "interop.json");
-      const writing =
-        path === undefined ? undefined : replaceFile(path, `${JSON.stringify(report, null, 2)}\n`);
-      const [written] = await Promise.allSettled([writing]);
-      const readable = written.status === "fulfilled" ? path : undefined;
-      for (const line of matrixLines(report, terminal.paint, readable)) terminal.line(line);
-      await withReportErrors(Promise.resolve(writing));
+      let path: string | undefined;
+      try {
+        if (directory !== undefined) writeReport(report, directory);
+        path = values.report && join(values.report, interopFile);
+      } finally {
+        for (const line of matrixLines(report, terminal.paint, path)) terminal.line(line);
+      }
       if (!isInteroperable(report)) return 1;
       const isOpen = report.cells.some(({ result }) => result === "not judged");
       return isOpen || report.cells.every(({ result }) => result === "impossible") ? 2 : 0;
@@ -83,6 +84,14 @@ export const interop: Subcommand = {
     }
   },
 };
+
+function writeReport(report: InteropReport, directory: string): void {
+  try {
+    replaceFile(join(directory, interopFile), `${JSON.stringify(report, null, 2)}\n`);
+  } catch (error) {
+    throw reportError(error);
+  }
+}
 
 const options = {
   timeout: { type: "string" },

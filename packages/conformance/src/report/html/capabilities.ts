@@ -6,6 +6,7 @@ import type { Report } from "../../verdict/report.ts";
 /** A collapsed table with one row per capability and one column per subject. */
 export function capabilitiesSection({ subjects }: Report): readonly Markup[] {
   const names = [...new Set(subjects.flatMap(({ capabilities }) => Object.keys(capabilities)))];
+  if (names.length === 0) return [];
   const rows = names.map((capability) => {
     const cells = subjects.map(({ capabilities }) => {
       const value = new Map<string, unknown>(Object.entries(capabilities)).get(capability);

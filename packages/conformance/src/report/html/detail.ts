@@ -1,5 +1,6 @@
 /** The expandable details of a requirement's row: messages, traces and the replay command. */
 
+import { wrongMark } from "../../run/trace/wrong-mark.ts";
 import { outcomeOf } from "../../verdict/outcome.ts";
 import type { Report, RequirementReport } from "../../verdict/report.ts";
 import { type Markup, markup } from "../markup.ts";
@@ -65,17 +66,26 @@ function entryLine(report: Report, { subjects, result }: Entry): Markup {
   const notes = [
     trace(explanationLines(result)),
     ...(message === undefined ? [] : [markup`<code>${message}</code>`]),
-    trace(traceLines(result)),
+    trace(traceLines(result), result.timeline !== undefined),
     ...(reason === undefined ? [] : [markup` Known: ${reason}.`]),
     ...(seed === undefined ? [] : [markup` <small>seed of the check ${seed}</small>`]),
   ];
   return markup`<div><dt>${names}<b class="${outcome}">${outcomeWords[outcome]}</b></dt><dd>${notes}</dd></div>`;
 }
 
-/** Renders the lines of a trace, if there are any. */
-export function trace(lines: readonly string[]): Markup | undefined {
-  const items = lines.map((line) => markup`<li>${line}</li>`);
-  return items.length === 0 ? undefined : markup`<ul class="trace">${items}</ul>`;
+/**
+ * Renders the lines of a trace, if there are any, and marks the wrong call.
+ *
+ * @param hasTimeline Whether the lines must scroll, because wrapping would break their bars.
+ */
+export function trace(lines: readonly string[], hasTimeline: boolean = false): Markup | undefined {
+  if (lines.length === 0) return undefined;
+  const items = lines.map((line) =>
+    line.endsWith(wrongMark) ? markup`<li><mark>${line}</mark></li>` : markup`<li>${line}</li>`,
+  );
+  return hasTimeline
+    ? markup`<ul class="trace timeline" aria-label="Timeline and calls" tabindex="0">${items}</ul>`
+    : markup`<ul class="trace">${items}</ul>`;
 }
 
 /** Renders a requirement's sentence with its code spans. */

@@ -8,6 +8,9 @@ import { untestedLines } from "../run-size.ts";
 import { shortTraceLines } from "../trace-lines.ts";
 import { sentence, trace } from "./detail.ts";
 import { plural } from "../../checks/scenarios/plural.ts";
+import { decides } from "../../verdict/outcome.ts";
+import { gapsIn } from "../gaps.ts";
+import { outcomeWords } from "../wording.ts";
 
 interface Cause {
   readonly subject: SubjectReport;
@@ -35,6 +38,19 @@ export function causeList(report: Report): readonly Markup[] {
   return items.length === 0 ? [] : [markup`<ul class="causes" aria-label="Causes">${items}</ul>`];
 }
 
+/** The MUSTs that were skipped, inconclusive or known to fail, with one entry for each reason. */
+export function gapList({ subjects }: Report): readonly Markup[] {
+  const items = subjects.flatMap((subject) =>
+    gapsIn(subject.requirements.filter(decides)).map(({ outcome, reason, results }) => {
+      const name = subjects.length > 1 ? markup`<bdi>${subject.name}</bdi>: ` : undefined;
+      const links = results.map(({ id }) => link(id));
+      return markup`<li>${name}<b class="${outcome}">${outcomeWords[outcome]}</b> <bdi>${reason}</bdi> <small>${links}</small></li>`;
+    }),
+  );
+  if (items.length === 0) return [];
+  return [markup`<ul class="gaps" aria-label="Required, but not passed">${items}</ul>`];
+}
+
 /** One entry per cause, with its trace and the command that repeats it. */
 export function failuresSection(report: Report): readonly Markup[] {
   const items = causesOf(report).map((cause) => failureItem(report, cause));
@@ -51,7 +67,6 @@ export function failuresSection(report: Report): readonly Markup[] {
 
 function failureItem(report: Report, { subject, group, anchor }: Cause): Markup {
   const { headline, first, others } = group;
-  const link = (id: string): Markup => markup`<a href="#${id}">${id}</a> `;
   const command = replayCommand(report, [subject], first.id);
   const isListed = report.requirements.some(({ id }) => id === headline?.id);
   const heading =
@@ -64,7 +79,7 @@ function failureItem(report: Report, { subject, group, anchor }: Cause): Markup 
       ? undefined
       : markup`<p>Found by ${link(first.id)}${sentence(first.title)}</p>`,
     markup`<p><code>${first.message}</code></p>`,
-    trace(shortTraceLines(first)),
+    trace(shortTraceLines(first), first.timeline !== undefined),
     others.length === 0
       ? undefined
       : markup`<p>Same cause: ${others.map(({ id }) => link(id))}</p>`,
@@ -73,6 +88,10 @@ function failureItem(report: Report, { subject, group, anchor }: Cause): Markup 
       : markup`<p>Repeat: <code class="command">${command}</code></p>`,
   ];
   return markup`<li id="${anchor}">${parts}</li>`;
+}
+
+function link(id: string): Markup {
+  return markup`<a href="#${id}">${id}</a> `;
 }
 
 function explained({ explanation }: RequirementReport): Markup | undefined {

@@ -6,7 +6,7 @@ import { describeSize, smallRunName } from "../run-size.ts";
 import { packagesOf, selectionWords, stoppedWords, verdictOf } from "../wording.ts";
 import { inlineAsset } from "./assets.ts";
 import { capabilitiesSection } from "./capabilities.ts";
-import { causeList, failuresSection, untestedSection } from "./failures.ts";
+import { causeList, failuresSection, gapList, untestedSection } from "./failures.ts";
 import { overviewSection } from "./overview.ts";
 import { requirementsSection } from "./requirements.ts";
 
@@ -53,7 +53,7 @@ export function renderHtml(report: Report): string {
 }
 
 function header(report: Report): readonly Markup[] {
-  const { isConformant, isUndecided, words, subjects } = verdictOf(report);
+  const { result, colour, exitStatus, words, subjects } = verdictOf(report);
   const { environment, seed, kit, date } = report;
   const selection = selectionWords(report);
   const durationMs = report.subjects.reduce((sum, subject) => sum + subject.durationMs, 0);
@@ -68,9 +68,10 @@ function header(report: Report): readonly Markup[] {
     suite: kit.version,
     platform: `Node ${environment.node}, ${environment.platform} ${environment.arch}, ${environment.cpus} CPUs`,
     ...(selection === undefined ? {} : { "narrowed to": selection }),
-    ...(incomplete === undefined ? {} : { incomplete }),
+    "exit status": String(exitStatus),
   };
-  const outcome = isConformant ? "passed" : isUndecided ? "inconclusive" : "failed";
+  const yellow = result === "known-failures" ? "known-failure" : "inconclusive";
+  const outcome = { green: "passed", yellow, red: "failed" }[colour];
   const size = smallRunName(report);
   const verdict = markup`<strong class="${outcome}">${words}</strong>${size === undefined ? "" : ` (${size})`}`;
   const names = subjects.map(({ name }) => markup`<bdi>${name}</bdi>`);
@@ -78,7 +79,9 @@ function header(report: Report): readonly Markup[] {
     markup`<header>`,
     markup`<div><h1>Conformance</h1><button type="button" id="theme" hidden>Dark theme</button></div>`,
     markup`<p class="verdict">${verdict}: ${names.flatMap((name, index) => (index === 0 ? [name] : [", ", name]))}</p>`,
+    ...(incomplete === undefined ? [] : [markup`<p>Incomplete: <bdi>${incomplete}</bdi></p>`]),
     ...causeList(report),
+    ...gapList(report),
     markup`<dl class="facts">`,
     ...Object.entries(facts).map(
       ([term, value]) => markup`<div><dt>${term}</dt><dd>${value}</dd></div>`,

@@ -6,7 +6,8 @@ import { fail } from "../../checks/assertions.ts";
 import { HistoryRecorder } from "../../checks/history-recorder.ts";
 import { checkLinearizability } from "../../checks/linearizability/check-linearizability.ts";
 import type { Operation } from "../../checks/linearizability/operation.ts";
-import { showBriefly } from "../../checks/linearizability/show-history.ts";
+import { failHistory } from "../../checks/linearizability/failed-history.ts";
+import { firstImpossible } from "../../checks/linearizability/shortest-illegal.ts";
 import {
   abortAtEveryDelay,
   abortOneWrite,
@@ -208,7 +209,7 @@ async function historiesAreLinearizable(context: Context): Promise<void> {
   const isShared = capabilities.sharing === "shared";
   const backends = [backend, ...(isShared ? [await context.openAgain()] : [])] as const;
   await forPrograms(context, anyProgram, backends, (history) =>
-    assertOrder(history, "concurrent clients"),
+    assertOrder(history, { isPerClient: false }),
   );
 }
 
@@ -216,8 +217,12 @@ async function sessionGuaranteesHold(context: Context): Promise<void> {
   await forPrograms(context, readingProgram, [context.backend], (history) => {
     const back = findStaleRead(history);
     if (back !== undefined)
-      fail(`a client read an older revision after it had seen a newer one: ${showBriefly(back)}`);
-    assertOrder(relaxReads(history), "clients that read their own writes");
+      failHistory("a client read an older revision after it had seen a newer one", {
+        operations: back,
+        wrong: back.at(-1),
+        isPerClient: true,
+      });
+    assertOrder(relaxReads(history), { isPerClient: true });
   });
 }
 
@@ -242,18 +247,21 @@ async function forPrograms(
   if (completed < numRuns) note(`quick mode ran ${completed} of ${numRuns} random programs`);
 }
 
-/**
- * Fails unless the history is linearizable. The message's first line summarises the violation, and
- * the rest draw it.
- */
-function assertOrder(history: readonly Operation[], what: string): void {
+/** Fails unless the history is linearizable. */
+function assertOrder(
+  history: readonly Operation[],
+  { isPerClient }: { readonly isPerClient: boolean },
+): void {
+  const what = isPerClient ? "clients that read their own writes" : "concurrent clients";
   const outcome = checkLinearizability(history);
   if (outcome.verdict === "unknown")
     fail(
       `${what}: the search for a valid order of ${history.length} calls gave up after ${outcome.steps} steps`,
     );
   if (outcome.verdict === "illegal") {
-    const brief = `${what}: no order of these calls explains their results: ${showBriefly(outcome.operations)}`;
-    fail([brief, ...outcome.lines].join("\n"));
+    const { resource, operations } = outcome;
+    const wrong = firstImpossible(history.filter((each) => each.resource === resource));
+    const message = `${what}: no order of the calls on ${resource} explains their results`;
+    failHistory(message, { operations, wrong, isPerClient });
   }
 }

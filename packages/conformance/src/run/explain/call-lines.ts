@@ -3,6 +3,7 @@
 import { BackendError } from "@engenho/sdk";
 import { plural } from "../../checks/scenarios/plural.ts";
 import { type DriverCall, overlaps } from "../../stores/driver-calls/driver-call.ts";
+import { wrongMark } from "../trace/wrong-mark.ts";
 import { describeCall, describeHook, describePages } from "./describe-call.ts";
 import { type Disagreement, timeOf } from "./disagreement.ts";
 import { describeStatements } from "./statements.ts";
@@ -34,7 +35,7 @@ export function callLines(
     const handle = handles.length > 1 ? `handle ${handles.indexOf(call.handle) + 1}: ` : "";
     const concurrent = numbered.slice(0, index).findIndex((other) => isConcurrent(call, other));
     const during = concurrent < 0 ? "" : ` (overlaps #${concurrent + 1})`;
-    const mark = call === found.call ? "   ← wrong" : "";
+    const mark = call === found.call ? `   ${wrongMark}` : "";
     lines.push(`#${index + 1} ${handle}${describeCall(call, found)}${during}${mark}`);
     if (call === found.call || call.written)
       lines.push(

@@ -66,7 +66,6 @@ function resultOf(call: DriverCall, found: Disagreement): string {
   return [...fields, someItems(call.found, found), ...damage].join(", ");
 }
 
-/** Free text is never shortened, because a part of a secret would not be masked. */
 function errorOf(error: unknown, { summary }: Disagreement): string {
   if (BackendError.is(error, "conflict")) return "conflict";
   const text = describeError(error);

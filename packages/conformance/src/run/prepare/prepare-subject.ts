@@ -14,6 +14,7 @@ import { prove } from "../explain/explain.ts";
 import type { Subject } from "../../subject/subject.ts";
 import { rememberSource, sourceOf } from "../../subject/subject-source.ts";
 import { wrapSubject } from "../../subject/wrap-subject.ts";
+import { safeName, safeText } from "../../subject/safe-text.ts";
 
 /** A subject that is known to open, with what its backend declares. */
 export interface PreparedSubject {
@@ -54,7 +55,8 @@ export async function prepareSubject(
       error instanceof CannotRunError
         ? error.message
         : `open() failed: ${whyNotOpen(error, calls)}`;
-    throw new CannotRunError(`${subject.name}: ${stores.withoutPaths(reason)}`, { cause: error });
+    const message = `${safeName(subject.name)}: ${safeText(stores.withoutPaths(reason))}`;
+    throw new CannotRunError(message, { cause: error });
   } finally {
     await stores.close(timeoutMs);
     await stores.remove();

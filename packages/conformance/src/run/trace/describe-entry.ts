@@ -19,6 +19,10 @@ import {
 } from "../../stores/history/capture.ts";
 import { isReference, referenceOf, tryReading } from "../../stores/history/entry-reference.ts";
 import type { HistoryEntry } from "../../stores/history/history-entry.ts";
+import { shorten } from "../../subject/safe-text.ts";
+
+/** Many calls of one trace can fail with the same error, which the message has at more length. */
+const longestReason = 400;
 
 /** For these codes the arguments already show the reason. */
 const routineCodes: ReadonlySet<string> = new Set(["not_found", "conflict", "aborted", "closed"]);
@@ -124,13 +128,14 @@ function describeVersion({ ref, revision }: CapturedResource): string {
 }
 
 function describeError(error: unknown): string {
-  if (!BackendError.is(error)) return `${describeAnything(error)} (not a BackendError)`;
+  if (!BackendError.is(error))
+    return `${shorten(describeAnything(error), longestReason)} (not a BackendError)`;
   const { code, outcome, backend, verb, ref } = error;
   // The line already names the call.
   const call = `${backend}: ${verb}${isReference(ref) ? ` ${formatReference(ref)}` : ""}: `;
   const reason = error.reason.startsWith(call) ? error.reason.slice(call.length) : error.reason;
   const unsure = outcome === "none" ? "" : `, outcome ${outcome}`;
-  return `"${code}"${unsure}${routineCodes.has(code) ? "" : ` (${reason})`}`;
+  return `"${code}"${unsure}${routineCodes.has(code) ? "" : ` (${shorten(reason, longestReason)})`}`;
 }
 
 /** Shortens the random part of a revision or cursor. Decimal numbers stay whole. */

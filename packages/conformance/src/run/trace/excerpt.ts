@@ -8,9 +8,14 @@ import type { HistoryLine } from "./history-lines.ts";
 /** A history of up to this many lines is shown whole. */
 const shortHistory = 30;
 
-/** Returns the chosen lines, with a count of the calls in each gap. */
-export function excerpt(lines: readonly HistoryLine[], message: string): TracedCall[] {
+/** Returns the chosen lines and those of `cited`, with a count of the calls in each gap. */
+export function excerpt(
+  lines: readonly HistoryLine[],
+  message: string,
+  cited: readonly HistoryEntry[] = [],
+): TracedCall[] {
   const chosen = new Set(lines.length <= shortHistory ? lines : choose(lines, message));
+  for (const line of lines) if (cited.includes(line.entry)) chosen.add(line);
   const chosenSteps = new Set([...chosen].map(({ entry }) => entry.step));
   const calls: TracedCall[] = [];
   let gap: HistoryLine[] = [];

@@ -4,10 +4,13 @@ import { BackendError } from "@engenho/sdk";
 import { type HistoryPosition, lineage } from "../../stores/history/call-history.ts";
 import type { HistoryEntry } from "../../stores/history/history-entry.ts";
 import { describeCall, describeResult, resourceOf } from "./describe-entry.ts";
+import { wrongMark } from "./wrong-mark.ts";
 
 /** One entry, or several identical ones in a row. */
 export interface HistoryLine {
   readonly entry: HistoryEntry;
+  /** Its number and handle, such as `#4 h1`. */
+  readonly name: string;
   readonly text: string;
   /** The number of entries that it stands for. */
   readonly count: number;
@@ -19,8 +22,15 @@ export interface HistoryLine {
   readonly isSuspect: boolean;
 }
 
-/** The entries up to a position: of its store, and of the stores that it is a crash image of. */
-export function historyLines({ time, since = 0, store, suspect }: HistoryPosition): HistoryLine[] {
+/**
+ * The entries up to a position: of its store, and of the stores that it is a crash image of.
+ *
+ * @param cited Entries that need a line of their own, because a timeline refers to them.
+ */
+export function historyLines(
+  { time, since = 0, store, suspect }: HistoryPosition,
+  cited: readonly HistoryEntry[] = [],
+): HistoryLine[] {
   const stores = lineage(store);
   const entries = stores
     .flatMap((each) => each.entries)
@@ -33,8 +43,8 @@ export function historyLines({ time, since = 0, store, suspect }: HistoryPositio
   let repeats = 0;
   for (const entry of entries) {
     const isSuspect = entry === suspect;
-    const description = timeline.describe(entry) + (isSuspect ? "  ← wrong" : "");
-    const first = description === previous ? lines.at(-1) : undefined;
+    const description = timeline.describe(entry) + (isSuspect ? `  ${wrongMark}` : "");
+    const first = description === previous && !cited.includes(entry) ? lines.at(-1) : undefined;
     const isRepeat = first !== undefined && first.entry.step === entry.step;
     repeats = isRepeat ? repeats + 1 : 1;
     previous = description;
@@ -44,7 +54,8 @@ export function historyLines({ time, since = 0, store, suspect }: HistoryPositio
     } else {
       const text = `${timeline.number(entry)} ${description}`;
       const outcome = timeline.outcome(entry);
-      lines.push({ entry, text, count: 1, resource: resourceOf(entry), outcome, isSuspect });
+      const name = timeline.name(entry);
+      lines.push({ entry, name, text, count: 1, resource: resourceOf(entry), outcome, isSuspect });
     }
   }
   return lines;
@@ -70,6 +81,11 @@ class Timeline {
   number(entry: HistoryEntry): string {
     const index = this.#indexes.get(entry);
     return index === undefined ? "#?" : `#${index + this.#firstNumber}`;
+  }
+
+  name(entry: HistoryEntry): string {
+    const handle = entry.target && this.#handles.get(entry.target);
+    return handle === undefined ? this.number(entry) : `${this.number(entry)} ${handle}`;
   }
 
   outcome(entry: HistoryEntry): string {

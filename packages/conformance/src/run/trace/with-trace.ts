@@ -1,23 +1,29 @@
 /** Adds the calls that led to a problem: an excerpt for the report, and all for the details. */
 
+import { entryOf, failedHistoryOf } from "../../checks/linearizability/failed-history.ts";
 import type { OpenStores } from "../../stores/open-stores.ts";
 import type { Problem } from "../../verdict/attempt.ts";
 import type { Finding } from "../findings.ts";
 import { excerpt } from "./excerpt.ts";
 import { historyLines } from "./history-lines.ts";
+import { drawTimeline } from "./timeline.ts";
 
 export function withTrace(finding: Finding, stores: OpenStores): Problem {
-  const { at, isTimeLimit: _isTimeLimit, error: _error, ...facts } = finding;
+  const { at, isTimeLimit: _isTimeLimit, error, ...facts } = finding;
   const problem = { ...facts, message: stores.withoutPaths(facts.message) };
-  const lines = at === undefined ? [] : historyLines(at);
+  const history = failedHistoryOf(error);
+  const cited = history?.operations.flatMap((each) => entryOf(each) ?? []) ?? [];
+  const suspect = history?.wrong === undefined ? at?.suspect : entryOf(history.wrong);
+  const lines = at === undefined ? [] : historyLines({ ...at, suspect }, cited);
   // A store that was only opened has nothing to show.
   if (lines.every(({ entry, outcome }) => entry.name === "open" && outcome === "resolved"))
     return problem;
   // In a test of the files, a child process makes the calls that matter. These are only set-up.
   if (lines.some(({ entry }) => entry.name === "useInChildProcess")) return problem;
-  const calls = excerpt(lines, facts.message);
+  const calls = excerpt(lines, facts.message, cited);
   const trace = {
     ...facts.trace,
+    ...(history && { timeline: drawTimeline(history, lines) }),
     callCount: lines.reduce((sum, { count }) => sum + count, 0),
     calls: calls.map((call) => ({ ...call, text: stores.withoutPaths(call.text) })),
   };

@@ -15,6 +15,7 @@ import { errorLine } from "../../subject/error-line.ts";
 import { loadSource } from "../../subject/load-subject.ts";
 import type { Subject } from "../../subject/subject.ts";
 import { stoppedAttempt } from "../../verdict/attempt.ts";
+import { stopSignals } from "../../verdict/verdict.ts";
 import { prepareSubject, usableHooks } from "../prepare/prepare-subject.ts";
 import { runAttempt } from "../run-attempt.ts";
 import type { FromWorker, ToWorker } from "./messages.ts";
@@ -51,8 +52,7 @@ const fromCommand = listenToParent((message: ToWorker) => {
 });
 
 // Ctrl-C reaches the whole process group. Clean up, and leave exiting to the command.
-process.on("SIGINT", () => stopping.abort());
-process.on("SIGTERM", () => stopping.abort());
+for (const signal of stopSignals) process.on(signal, () => stopping.abort());
 
 // The command has finished or died. Either way, remove the stores that are still open.
 fromCommand.on("close", () => {

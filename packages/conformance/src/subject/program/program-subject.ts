@@ -4,10 +4,11 @@ import { createHash } from "node:crypto";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
-import { BackendError, redactAddress, redactMessage, type StoreBackend } from "@engenho/sdk";
+import { BackendError, redactAddress, type StoreBackend } from "@engenho/sdk";
 import { copyDirectory } from "@engenho/sdk/files";
 import { type RunningProgram, startProgram } from "@engenho/sdk/program";
 import { CannotRunError } from "../cannot-run-error.ts";
+import { protectAddress } from "../secrets.ts";
 import type { StoreContext, Subject } from "../subject.ts";
 import { type ProgramSource, rememberSource } from "../subject-source.ts";
 import { killGroups, whilePaused } from "./process-signals.ts";
@@ -92,9 +93,11 @@ export async function programSubject(source: ProgramSource): Promise<Subject> {
       "--address must contain {store}, which the suite replaces with the name of each test store",
     );
   }
+  if (template !== undefined) protectAddress(template);
+  // The space makes `--password=…` a parameter.
+  for (const word of command) protectAddress(word.startsWith("-") ? ` ${word}` : word);
   const programs = new Programs(command, template);
-  const methods =
-    template === undefined ? new Set<string>() : await probeMethods(programs, template);
+  const methods = template === undefined ? new Set<string>() : await probeMethods(programs);
 
   const open = async ({ directory }: StoreContext): Promise<StoreBackend> => {
     const program = await programs.start(directory);
@@ -150,7 +153,7 @@ export function redactWord(word: string): string {
 }
 
 /** Opens one store to learn which optional methods the program has. */
-async function probeMethods(programs: Programs, template: string): Promise<ReadonlySet<string>> {
+async function probeMethods(programs: Programs): Promise<ReadonlySet<string>> {
   const directory = await mkdtemp(join(tmpdir(), "engenho-program-"));
   try {
     return await programs.use(directory, async (program) => {
@@ -158,7 +161,7 @@ async function probeMethods(programs: Programs, template: string): Promise<Reado
       return program.methods;
     });
   } catch (cause) {
-    throw new CannotRunError(redactMessage(BackendError.from(cause).reason, template), { cause });
+    throw new CannotRunError(BackendError.from(cause).reason, { cause });
   } finally {
     await rm(directory, { recursive: true });
   }

@@ -1,0 +1,57 @@
+/** Makes an author's text safe for any output. */
+
+import { stripVTControlCharacters } from "node:util";
+import { longestSecret, maskAddresses, maskSecrets } from "./secrets.ts";
+import { visible } from "./visible.ts";
+
+/** Only a message that embeds a large value is longer. */
+const lengthLimit = 4_000;
+
+/** Returns one line without secrets or control characters, of at most `limit` characters. */
+export function safeText(text: string, limit: number = lengthLimit): string {
+  return dropMiddle(escapeLine(maskEnds(text, limit)), limit);
+}
+
+/**
+ * Like {@link safeText}, for a name. It stays readable if a password happens to equal it, as
+ * `postgres` often does.
+ */
+export function safeName(name: string): string {
+  return dropMiddle(escapeLine(maskAddresses(shorten(name))), lengthLimit);
+}
+
+/** Like {@link safeText}, for each line of a stack or a listing. */
+export function safeLines(text: string): string {
+  const lines = text.split(/\r?\n/);
+  return lines.map((line) => safeText(line)).join("\n");
+}
+
+/**
+ * Shortens text that is not yet on its way out. Use it instead of `slice`, which could leave a part
+ * of a secret that nothing recognizes later. Short text stays as it is, because checks compare it.
+ */
+export function shorten(text: string, limit: number = lengthLimit): string {
+  return text.length <= limit ? text : dropMiddle(maskEnds(text, limit), limit);
+}
+
+/** Of a very long text, only the ends can be shown, so only they are searched and returned. */
+function maskEnds(text: string, limit: number): string {
+  const mask = (part: string): string => maskSecrets(stripVTControlCharacters(part));
+  const kept = limit + 2 * longestSecret;
+  if (text.length <= 2 * kept) return mask(text);
+  const start = mask(text.slice(0, kept)).slice(0, -longestSecret);
+  const end = mask(text.slice(-kept)).slice(longestSecret);
+  return `${start}…${end}`;
+}
+
+function escapeLine(text: string): string {
+  return visible(text).replaceAll("\n", "\\n").replaceAll("\r", "\\r");
+}
+
+/** The end of a message often has its reason. */
+function dropMiddle(text: string, limit: number): string {
+  if (text.length <= limit) return text;
+  const ends = `${text.slice(0, limit / 2)}…${text.slice(1 - limit / 2)}`;
+  // Copied, because a slice would keep the whole text in memory.
+  return Buffer.from(ends).toString();
+}
