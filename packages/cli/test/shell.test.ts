@@ -1,7 +1,8 @@
 /** Shell integration: completion, progress, and the suite's exit codes. */
 
 import { execFileSync, spawnSync } from "node:child_process";
-import { join } from "node:path";
+import { existsSync } from "node:fs";
+import { dirname, join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { withProgress } from "../src/terminal/progress.ts";
 import { engenho, fileWith } from "./support.ts";
@@ -79,4 +80,15 @@ test.for([
   const command = [join(import.meta.dirname, "../src/bin.ts"), "test", ...args];
   const { status, stderr } = spawnSync(process.execPath, command, { encoding: "utf8" });
   expect(status, stderr).toBe(expected);
+});
+
+test("engenho test leaves no earlier report if it refuses a cluster file", async () => {
+  const report = await fileWith("conformance.xml", "<testsuites/>");
+  const args = ["test", await fileWith("cluster.yaml", "faces: ["), "--report", dirname(report)];
+  const { status } = spawnSync(process.execPath, [
+    join(import.meta.dirname, "../src/bin.ts"),
+    ...args,
+  ]);
+  expect(status).not.toBe(0);
+  expect(existsSync(report)).toBe(false);
 });
