@@ -62,3 +62,16 @@ test("watch events are recorded in the history's terms", async () => {
   const watch = { name: "one", events, final: [shown] };
   expect(checkWatches(recorder.history, [watch])).toEqual({ verdict: "ok", events: 2 });
 });
+
+test("in the settled history, the next write of its resource ends an unknown write", async () => {
+  await using correct = await createInMemoryBackend();
+  const apply = async (): Promise<never> => {
+    throw new BackendError("unavailable", "away", { outcome: "unknown" });
+  };
+  const recorder = new HistoryRecorder({ trouble: "told" });
+  await recorder.write(1, wrapBackend(correct, { apply }), { ref, value: "v1" });
+  await recorder.write(2, correct, { ref: { ...ref, name: "other" }, value: "v2" });
+  expect(recorder.settledHistory).toEqual(recorder.history);
+  await recorder.write(2, correct, { ref, value: "v3" });
+  expect(recorder.settledHistory[0]?.return).toBe(recorder.history[2]?.return);
+});

@@ -8,7 +8,7 @@ const byProfile = Map.groupBy(
   mutants,
   ({ breaks }) => requirements.find(({ id }) => id === breaks[0])?.profile,
 );
-const firstOfEach = [...byProfile.values()].flatMap((group) => group.slice(0, 1));
+const firstOfEach = [...byProfile.values()].flatMap((group) => group.slice(0, 3));
 
 test.concurrent.for(firstOfEach)("a backend that $title is found ($id)", async (mutant) => {
   const { faults, kills } = await judgeMutant(mutant, requirements, { extent: "named" });
