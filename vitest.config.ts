@@ -22,6 +22,8 @@ const leftOut =
     ? globSync(slowFiles, { cwd: import.meta.dirname, exclude: ["**/node_modules"] })
     : [];
 
+const measuresCoverage = process.argv.includes("--coverage");
+
 const isSoak = process.env["SOAK"] === "true";
 
 /**
@@ -79,8 +81,9 @@ const projects: readonly TestProjectInlineConfiguration[] = [
     isolated: ["backend/async/next-turn", "backend/other-copy"],
     ofIsolated: mockable,
   }),
-  // These run whole suites. In a shared process, the suite's code is compiled only once.
-  project("packages/conformance", { testTimeout: hangsMs, isolate: false }),
+  // These run whole suites. In a shared process, the suite's code is compiled only once. With
+  // coverage, such a process becomes so slow after a few files that checks fail.
+  project("packages/conformance", { testTimeout: hangsMs, isolate: measuresCoverage }),
   ...sharingProcesses("packages/backend-fs", {
     // These files mock modules, or fake timers before a module loads.
     isolated: ["command", "external-writes", "fake-timers", "many", "replaced-lock", "threads"],
