@@ -125,6 +125,14 @@ test("an address's password is in no output", async () => {
   );
 });
 
+test("the error of a run that cannot start has no password, even in its cause", async () => {
+  const subject = await throwing(undefined, "driver", "mine://app:opensesame7@host/db");
+  const open = () => Promise.reject(new Error("opensesame7 was refused"));
+  const printed = await runSuite([{ ...subject, open }], checks).catch(inspect);
+  expect(printed).toContain("*** was refused");
+  expect(printed).not.toContain("sesame");
+});
+
 test("no cut leaves a part of a password", () => {
   fc.assert(
     fc.property(passwords, fc.nat(40), fc.nat(5_000), (password, shift, repeats) => {
@@ -161,12 +169,12 @@ test("control characters are escaped", async () => {
 
 test.for([
   ["driver", "0"],
-  ["wrapper", "0"],
+  ["wrapper", " "],
   ["driver", "aGk/dGhlcmU+"],
   ["driver", 'a row of "values" (1, 2)\n'],
   ["wrapper", "3f a0 "],
 ] as const)("an error of 30 MB from a %s leaves every output small", async ([layer, unit]) => {
-  const error = new Error(`too large: ${unit.repeat(30e6 / unit.length)}`);
+  const error = new Error(`too large: ${unit.repeat(30e6 / unit.length)}.`);
   const outputs = await outputsOf(await throwing(error, layer));
   expect(outputs["conformance.xml"]).toContain("too large");
   for (const [name, text] of Object.entries(outputs))

@@ -61,6 +61,18 @@ const endings: Record<string, Ending> = {
     result: "conformant",
   },
   "a failure": { does: "fails", status: 1, result: "failed", reason: locked },
+  "a failure before the subject's listener exits with 0": {
+    does: "fails",
+    environment: { LISTENER: "exits" },
+    status: 1,
+    result: "failed",
+  },
+  "a failure before the subject's listener throws": {
+    does: "fails",
+    environment: { LISTENER: "throws" },
+    status: 1,
+    result: "failed",
+  },
   "--bail": { does: "fails", args: "--bail", status: 1, result: "failed", reason: locked },
   "an accepted failure": {
     does: "fails",
@@ -145,6 +157,10 @@ const endings: Record<string, Ending> = {
   SIGHUP: stopped("SIGHUP", 129),
   SIGINT: stopped("SIGINT", 130),
   SIGTERM: stopped("SIGTERM", 143),
+  "SIGTERM with a listener that exits": {
+    ...stopped("SIGTERM", 143),
+    environment: { LISTENER: "exits" },
+  },
   "SIGTERM with workers": { ...stopped("SIGTERM", 143), args: "--workers 2" },
   "SIGTERM during the import": { ...stopped("SIGTERM", 143), does: "import-hangs", isEarly: true },
 };

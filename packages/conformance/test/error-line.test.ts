@@ -95,3 +95,12 @@ describe("one line", () => {
     expect(errorLine(thrown)).toContain("counterexample [0,a schedule]; fast-check {");
   });
 });
+
+test.for([
+  new AggregateError([new Error("connect ECONNREFUSED")]),
+  new Error("it failed", { cause: new AggregateError([new Error("connect ECONNREFUSED")]) }),
+  new Error("ECONNREFUSED", { cause: Object.assign(new Error("none"), { message: undefined }) }),
+  { details: "x".repeat(80), code: "ECONNREFUSED" },
+])("an error without a message of its own still shows its reason: %#", (error) => {
+  expect(errorLine(error)).toContain("ECONNREFUSED");
+});

@@ -35,6 +35,7 @@ test("conformance.json has the shape of version 1", async () => {
     schema: "engenho.conformance/v1",
     result: "failed",
     exitStatus: 1,
+    acceptsKnownFailures: true,
     kit: { version: manifest.version },
     date: expect.stringMatching(/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$/),
     seed: 11,

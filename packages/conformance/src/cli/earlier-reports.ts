@@ -6,7 +6,7 @@ import { parseArgs } from "node:util";
 import { filesOf, interopFile } from "../report/report-files.ts";
 
 /** The options and subcommands that start no run. */
-const otherOptions = ["help", "h", "version", "list", "remove-kept"];
+const otherOptions = ["--help", "-h", "--version", "--list", "--remove-kept"];
 const otherSubcommands = new Set(["init", "list", "explain"]);
 
 /**
@@ -22,7 +22,7 @@ export function removeEarlierReports(args: readonly string[]): void {
   const { report, format } = values;
   const [first = ""] = args;
   if (typeof report !== "string" || report === "") return;
-  if (otherSubcommands.has(first) || otherOptions.some((name) => name in values)) return;
+  if (otherSubcommands.has(first) || otherOptions.some((name) => args.includes(name))) return;
   removeReports(report, first === "interop" ? [interopFile] : filesOf(format));
 }
 

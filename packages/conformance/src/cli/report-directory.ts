@@ -31,5 +31,7 @@ export async function prepareReportDirectory(
 /** Describes a failure to write the report, so that it is not mistaken for a test failure. */
 export function reportError(cause: unknown): CannotRunError {
   const reason = `the report cannot be written: ${errorLine(cause)}`;
-  return new CannotRunError(`${reason}; give --report a directory that you can write`, { cause });
+  return new CannotRunError(`${reason}; give --report a writable directory with free space`, {
+    cause,
+  });
 }

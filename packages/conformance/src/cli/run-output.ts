@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { wholeCommand } from "../report/replay-command.ts";
 import { filesOf } from "../report/report-files.ts";
 import { writeReportFiles } from "../report/write-reports.ts";
+import { CannotRunError } from "../subject/cannot-run-error.ts";
 import { errorLine } from "../subject/error-line.ts";
 import { safeText } from "../subject/safe-text.ts";
 import type { Report } from "../verdict/report.ts";
@@ -55,7 +56,8 @@ export class RunOutput {
 
   /** Records the first error that keeps the run from finishing. The caller prints it. */
   fail(error: unknown): void {
-    this.#stop({ error: safeText(errorLine(error)) });
+    const line = error instanceof CannotRunError ? error.message : errorLine(error);
+    this.#stop({ error: safeText(line) });
   }
 
   interrupt(signal: StopSignal): void {

@@ -1,5 +1,6 @@
 /** Runs the suite for the command: loads the subjects, shows progress and writes the reports. */
 
+import { redactAddress } from "@engenho/sdk";
 import { type Invocation, limitOptions, replayCommand } from "../report/replay-command.ts";
 import { filesOf } from "../report/report-files.ts";
 import { requirements } from "../requirements/index.ts";
@@ -16,7 +17,7 @@ import { type CheckSettings, resolveSettings } from "../stores/check-settings.ts
 import { startWatchdog } from "../stores/timing/watchdog.ts";
 import { CannotRunError } from "../subject/cannot-run-error.ts";
 import { errorLine } from "../subject/error-line.ts";
-import { safeText } from "../subject/safe-text.ts";
+import { safeName } from "../subject/safe-text.ts";
 import type { Report } from "../verdict/report.ts";
 import { commandAsRun } from "./command-as-run.ts";
 import { readLastFailures, recordFailures } from "./last-failures.ts";
@@ -113,7 +114,7 @@ function planRun(parsed: Arguments, targets: readonly Target[]): Plan {
 function commandOptions(parsed: Arguments): Pick<Report, "commandOptions"> {
   const { backends, knownFailures, knownFlaky, full } = parsed;
   const words = [
-    ...backends.flatMap((backend) => ["--backend", safeText(backend)]),
+    ...backends.flatMap((backend) => ["--backend", safeName(redactAddress(backend))]),
     ...limitOptions(parsed),
   ];
   if (full === false) words.push("--no-full");

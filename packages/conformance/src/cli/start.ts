@@ -20,8 +20,9 @@ const output = new RunOutput(terminal, printError);
 
 process.on("exit", () => {
   if (isExiting) return;
-  isExiting = true;
-  process.exitCode = breakOff(new Error("the subject called process.exit()"));
+  // After a signal, this is a handler of the subject's own.
+  const error = new Error("the subject called process.exit()");
+  fixStatus(firstSignalMs === undefined ? breakOff(error) : output.finish());
 });
 // The event loop is empty although the run has not finished.
 process.on("beforeExit", () => {
@@ -88,6 +89,20 @@ function exit(status: number): void {
 }
 
 function exitNow(status: number): void {
+  fixStatus(output.stopping.aborted ? output.finish() : status);
+  try {
+    process.exit();
+  } catch {
+    // An exit listener of the subject threw. A second call runs no listeners.
+    process.exit();
+  }
+}
+
+/** The subject's exit listeners run later, and may set `exitCode` or call `process.exit(0)`. */
+function fixStatus(status: number): void {
   isExiting = true;
-  process.exit(output.stopping.aborted ? output.finish() : status);
+  process.exitCode = status;
+  // `process.exit` ends with a call of this undocumented method.
+  const reallyExit = Reflect.get(process, "reallyExit") as (status: number) => never;
+  Reflect.set(process, "reallyExit", () => reallyExit.call(process, status));
 }

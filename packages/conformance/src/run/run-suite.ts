@@ -37,7 +37,9 @@ export async function runSuite(
   const noted = await Promise.all(subjects.map((subject) => noteSubject(subject)));
   return await withStoreNotes(noted, printToStderr, (noteDirectories) => {
     const executor = inProcessExecutor({ ...settings, noteDirectories }, concurrency);
-    return runSuiteOn(executor, subjects, suite, options);
+    // Only the command needs a flag before its verdict accepts the subject's known failures.
+    const { knownFailures = {} } = options;
+    return runSuiteOn(executor, subjects, suite, { ...options, knownFailures });
   });
 }
 

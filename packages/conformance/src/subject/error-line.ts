@@ -1,8 +1,8 @@
 /** Formats any thrown value as one line. */
 
-import { inspect, stripVTControlCharacters } from "node:util";
+import { inspect, type InspectOptions, stripVTControlCharacters } from "node:util";
 import { BackendError } from "@engenho/sdk";
-import { shorten } from "./safe-text.ts";
+import { safeLines, shorten } from "./safe-text.ts";
 import { longestSecret, maskSecrets } from "./secrets.ts";
 
 /** The most characters of a message that are parsed, and of an error with its stack and causes. */
@@ -10,22 +10,34 @@ const longestError = 40_000;
 
 /** Returns the error's message on one line, with its root cause or its counterexample. */
 export function errorLine(error: unknown): string {
-  const message = error instanceof Error ? error.message || error.name : inspectBriefly(error, 1);
-  const text = plainText(message).trim();
+  const text = plainText(messageOf(error)).trim();
   const line =
     propertyLine(text, error) ??
     lookalikePrefix(text, error) + withRootCause(firstStatement(text), error);
   return shorten(line);
 }
 
+function messageOf(error: unknown): string {
+  if (!(error instanceof Error)) return inspectBriefly(error, { depth: 1, breakLength: Infinity });
+  // Node throws one without a message if every address of a host refuses the connection.
+  const [first]: unknown[] = error instanceof AggregateError ? error.errors : [];
+  return error.message || (first instanceof Error && first.message) || error.name;
+}
+
+/** The error as the cause of another, which Node prints: its masked text if it has a secret. */
+export function safeCause(error: unknown): unknown {
+  const text = inspect(error, { depth: 8 });
+  return maskSecrets(text) === text ? error : safeLines(errorDetails(error));
+}
+
 /** Formats the error with its stack, causes and fields. */
 export function errorDetails(error: unknown): string {
-  return inspectBriefly(error, 4);
+  return typeof error === "string" ? plainText(error) : inspectBriefly(error, { depth: 4 });
 }
 
 /** `inspect` cuts a long string, perhaps through a secret, so what precedes a cut is dropped. */
-function inspectBriefly(value: unknown, depth: number): string {
-  const parts = plainText(inspect(value, { depth })).split(/(?=['"`]\.{3} \d+ more character)/);
+function inspectBriefly(value: unknown, options: InspectOptions): string {
+  const parts = plainText(inspect(value, options)).split(/(?=['"`]\.{3} \d+ more character)/);
   const last = parts.pop();
   return [...parts.map((part) => maskSecrets(part).slice(0, -longestSecret)), last].join("");
 }
@@ -51,7 +63,7 @@ export function causeChain(error: unknown): Error[] {
 function withRootCause(line: string, error: unknown): string {
   const root = causeChain(error).slice(1).at(-1);
   if (root === undefined) return line;
-  const reason = firstStatement(plainText(BackendError.is(root) ? root.reason : root.message));
+  const reason = firstStatement(plainText(BackendError.is(root) ? root.reason : messageOf(root)));
   return line.includes(reason) ? line : `${line} (caused by: ${reason})`;
 }
 
@@ -67,7 +79,10 @@ function lookalikePrefix(text: string, error: unknown): string {
 }
 
 function firstStatement(text: string): string {
-  const lines = text.split(/\s*\n\s*/).filter((line) => line !== "");
+  const lines = text
+    .split("\n")
+    .map((line) => line.trim())
+    .filter((line) => line !== "");
   const first = lines[0] ?? "";
   // Node's assertions put the expected and actual values on the lines after a colon.
   return first.endsWith(":") ? lines.join(" ") : first;

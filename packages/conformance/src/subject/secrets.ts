@@ -7,7 +7,7 @@ const key: unique symbol = Symbol.for("engenho.conformance.addresses");
 const addresses = ((globalThis as { [key]?: Set<string> })[key] ??= new Set());
 
 /** A subject can keep its address to itself, so these are masked in any text. */
-const urlPassword = /(?<=:\/\/)[^\s/:]{0,256}:(?!\d+["',;?])[^\s/]{1,4096}(?=@)/g;
+const urlPassword = /(?<=\/\/)[^\s/:]{0,256}:(?!\d+["',;?])[^\s/]{1,4096}(?=@)/g;
 const passwordParameter = /(?<=[?&;][\w.-]{0,32}(?:password|pwd|secret|token)=)[^\s&;"']+/gi;
 
 /** Dropping this many characters beside a cut removes what is left of a secret that it split. */

@@ -244,7 +244,7 @@ export interface Report {
   readonly error?: string;
   /** The signal that stopped the command, if there was one. */
   readonly signal?: "SIGHUP" | "SIGINT" | "SIGTERM";
-  /** Set by `--known-failure` and `--known-flaky`, with which known failures give status 0. */
+  /** Set if known failures give status 0: by `--known-failure`, `--known-flaky` and `runSuite`. */
   readonly acceptsKnownFailures?: true;
   /** The suite that produced the report. */
   readonly kit: {

@@ -23,8 +23,8 @@ import { isChildRemedy } from "../stores/children/start-child.ts";
 import { trackHandles } from "../stores/leaks/handle-tracker.ts";
 import { captureStrayErrors } from "../stores/leaks/stray-errors.ts";
 import { CannotRunError } from "../subject/cannot-run-error.ts";
-import { errorDetails, errorLine } from "../subject/error-line.ts";
-import { safeLines, safeText } from "../subject/safe-text.ts";
+import { errorLine } from "../subject/error-line.ts";
+import { safeName, safeText } from "../subject/safe-text.ts";
 import type { Subject } from "../subject/subject.ts";
 import { decides, failsRun } from "../verdict/outcome.ts";
 import { failure, notTested, skipReason } from "./failure.ts";
@@ -64,7 +64,8 @@ export function conformance(subject: Subject, options: ConformanceOptions = {}):
   refuseFakeTimers();
   const resolved = resolveSettings(options);
   const { smoke = false, requirements = suite } = options;
-  const block = describe(smoke ? `${subject.name} (smoke run)` : subject.name, async () => {
+  const name = safeName(subject.name);
+  const block = describe(smoke ? `${name} (smoke run)` : name, async () => {
     const selected = selectRequirements(requirements, { smoke });
     if (isSkipped(block.suite)) return declareTests(selected, ({ skip }) => skip());
 
@@ -94,9 +95,7 @@ function declareFailure(selected: readonly Requirement[], cause: unknown): void 
   const advice =
     "the first store is opened while vitest collects the tests, before any beforeAll: start a server in globalSetup, and skip the suite with a plain if";
   beforeAll(() => {
-    // Vitest prints the cause.
-    const details = safeLines(errorDetails(cause));
-    throw new CannotRunError(`${safeText(errorLine(cause))}; ${advice}`, { cause: details });
+    throw new CannotRunError(`${safeText(errorLine(cause))}; ${advice}`, { cause });
   });
   declareTests(selected, ({ skip }) => skip());
 }
@@ -127,7 +126,7 @@ function declareRun(
     return () => {
       stopTracking();
       stopCapturing();
-      for (const line of untestedLines(subject.name, untested)) printToStderr(line);
+      for (const line of untestedLines(safeName(subject.name), untested)) printToStderr(line);
     };
   });
 

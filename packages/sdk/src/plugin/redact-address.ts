@@ -69,7 +69,11 @@ function patternOf(secret: string): string | RegExp {
 function secretsOf(address: string, credentials: string): readonly string[] {
   const hasSecret = credentials.includes(":") || isTokenLike(credentials);
   const password = hasSecret ? credentials.slice(credentials.indexOf(":") + 1) : "";
-  const values = address.split("&").map((part, index) => splitParameter(part, index)?.secret ?? "");
+  const values = address
+    .split("&")
+    .map((part, index) => splitParameter(part, index)?.secret ?? "")
+    // In a connection string, more parameters may follow.
+    .flatMap((value) => [value, ...value.split(/[;\s][\w -]+=/, 1)]);
   const secrets = [password, ...values.filter((value) => !switchValue.test(value))].filter(
     (secret) => secret !== "",
   );
@@ -82,6 +86,7 @@ function spellingsOf(secret: string): readonly string[] {
   const spellings = [
     secret,
     encodeURIComponent(plain.toWellFormed()),
+    new URLSearchParams({ "": plain }).toString().slice(1),
     JSON.stringify(plain).slice(1, -1),
     plain.replaceAll("\\", "\\\\"),
     plain,

@@ -78,6 +78,11 @@ function parseLine(line: Buffer): JsonObject | undefined {
   }
   if (isJsonObject(value)) return value;
   throw new ProtocolError(
-    `printed a line on stdout that is not a JSON object (it starts with ${JSON.stringify(text.slice(0, 20))}): write logs to stderr, and each response on one line`,
+    `printed a line on stdout that is not a JSON object (it starts with ${JSON.stringify(startOf(text))}): write logs to stderr, and each response on one line`,
   );
+}
+
+/** A program may print its address, and a part of a password could not be masked later. */
+function startOf(line: string): string {
+  return line.slice(0, 20).replace(/(?<=:\/\/|=).+/s, "…");
 }

@@ -91,3 +91,10 @@ test.for([
 ] as const)("a password that a client has escaped is masked in %s", ([message, masked]) => {
   expect(redactMessage(message, "redis://app:a%22b$c@host")).toBe(masked);
 });
+
+test.for([
+  ["sql://host;password=sesame;ssl=true", "sesame"],
+  ["sql://app:open%20sesame!@host", "open+sesame%21"],
+] as const)("the password of %s is masked as %s", ([address, quoted]) => {
+  expect(redactMessage(`${quoted} is wrong`, address)).toBe("*** is wrong");
+});

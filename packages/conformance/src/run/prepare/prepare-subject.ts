@@ -6,7 +6,7 @@ import { CannotRunError } from "../../subject/cannot-run-error.ts";
 import { capabilitiesFault } from "./capabilities-fault.ts";
 import type { CheckSettings } from "../../stores/check-settings.ts";
 import { formatDuration, settleUnlessIdle, timedOut } from "../../stores/timing/deadline.ts";
-import { errorLine } from "../../subject/error-line.ts";
+import { errorLine, safeCause } from "../../subject/error-line.ts";
 import { manifestFault } from "./manifest-fault.ts";
 import { OpenStores } from "../../stores/open-stores.ts";
 import { CallLog } from "../../stores/timing/call-log.ts";
@@ -56,7 +56,7 @@ export async function prepareSubject(
         ? error.message
         : `open() failed: ${whyNotOpen(error, calls)}`;
     const message = `${safeName(subject.name)}: ${safeText(stores.withoutPaths(reason))}`;
-    throw new CannotRunError(message, { cause: error });
+    throw new CannotRunError(message, { cause: safeCause(error) });
   } finally {
     await stores.close(timeoutMs);
     await stores.remove();
