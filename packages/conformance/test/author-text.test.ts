@@ -56,7 +56,7 @@ const layers = {
 function throwing(error: unknown, layer: keyof typeof layers, address = "mine://host/db") {
   const plugin: BackendPlugin = {
     version: 1,
-    parse: (key) => ({ key, open: () => layers[layer](error) }),
+    parse: (key) => ({ key: new URL(key).href, open: () => layers[layer](error) }),
     testing: { scratch: (base, name) => `${base}/${name}`, destroy: async () => {} },
   };
   return pluginSubject(plugin, address);
@@ -130,6 +130,13 @@ test("the error of a run that cannot start has no password, even in its cause", 
   const open = () => Promise.reject(new Error("opensesame7 was refused"));
   const printed = await runSuite([{ ...subject, open }], checks).catch(inspect);
   expect(printed).toContain("*** was refused");
+  expect(printed).not.toContain("sesame");
+});
+
+test("the error of an address that cannot be parsed has no password", async () => {
+  const address = "mine://app:opensesame7@host:port/db";
+  const printed = await throwing(undefined, "driver", address).catch(inspect);
+  expect(printed).toContain("Invalid URL");
   expect(printed).not.toContain("sesame");
 });
 

@@ -100,6 +100,7 @@ test.for([
   new AggregateError([new Error("connect ECONNREFUSED")]),
   new Error("it failed", { cause: new AggregateError([new Error("connect ECONNREFUSED")]) }),
   new Error("ECONNREFUSED", { cause: Object.assign(new Error("none"), { message: undefined }) }),
+  Object.assign(new Error("none"), { message: { code: "ECONNREFUSED" } }),
   { details: "x".repeat(80), code: "ECONNREFUSED" },
 ])("an error without a message of its own still shows its reason: %#", (error) => {
   expect(errorLine(error)).toContain("ECONNREFUSED");

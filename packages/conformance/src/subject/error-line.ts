@@ -8,6 +8,8 @@ import { longestSecret, maskSecrets } from "./secrets.ts";
 /** The most characters of a message that are parsed, and of an error with its stack and causes. */
 const longestError = 40_000;
 
+const oneLine: InspectOptions = { depth: 1, breakLength: Infinity };
+
 /** Returns the error's message on one line, with its root cause or its counterexample. */
 export function errorLine(error: unknown): string {
   const text = plainText(messageOf(error)).trim();
@@ -18,10 +20,11 @@ export function errorLine(error: unknown): string {
 }
 
 function messageOf(error: unknown): string {
-  if (!(error instanceof Error)) return inspectBriefly(error, { depth: 1, breakLength: Infinity });
+  if (!(error instanceof Error)) return inspectBriefly(error, oneLine);
   // Node throws one without a message if every address of a host refuses the connection.
   const [first]: unknown[] = error instanceof AggregateError ? error.errors : [];
-  return error.message || (first instanceof Error && first.message) || error.name;
+  const message: unknown = error.message || (first instanceof Error && first.message) || error.name;
+  return typeof message === "string" ? message : inspectBriefly(message, oneLine);
 }
 
 /** The error as the cause of another, which Node prints: its masked text if it has a secret. */

@@ -11,6 +11,8 @@ import {
 } from "@engenho/sdk";
 import { CannotRunError } from "./cannot-run-error.ts";
 import { CopyError } from "./copy-error.ts";
+import { errorLine, safeCause } from "./error-line.ts";
+import { safeText } from "./safe-text.ts";
 import { protectAddress } from "./secrets.ts";
 import { storeName } from "./store-name.ts";
 import {
@@ -59,6 +61,10 @@ export async function pluginSubject(
     address,
     testing: plugin.testing,
     locate: async (text) => plugin.parse(text, { base: process.cwd(), environment: process.env }),
+  }).catch((error: unknown) => {
+    // The error of `new URL`, for one, has the whole address in a field.
+    const cause = safeCause(error);
+    throw cause === error ? error : new CannotRunError(safeText(errorLine(error)), { cause });
   });
   if (extraDamage === undefined) return { ...subject, ...hooks };
   const { truncate, ...damage } = { ...subject.damage, ...extraDamage };

@@ -69,15 +69,22 @@ function patternOf(secret: string): string | RegExp {
 function secretsOf(address: string, credentials: string): readonly string[] {
   const hasSecret = credentials.includes(":") || isTokenLike(credentials);
   const password = hasSecret ? credentials.slice(credentials.indexOf(":") + 1) : "";
-  const values = address
-    .split("&")
-    .map((part, index) => splitParameter(part, index)?.secret ?? "")
-    // In a connection string, more parameters may follow.
-    .flatMap((value) => [value, ...value.split(/[;\s][\w -]+=/, 1)]);
+  const values = address.split("&").flatMap((part, index) => {
+    const split = splitParameter(part, index);
+    return split === undefined ? [] : [split.secret, ...connectionStringSecrets(part)];
+  });
   const secrets = [password, ...values.filter((value) => !switchValue.test(value))].filter(
     (secret) => secret !== "",
   );
   return secrets.flatMap(spellingsOf);
+}
+
+/** In a connection string, a value may be quoted, and more parameters may follow it. */
+function connectionStringSecrets(text: string): readonly string[] {
+  const parameter = /(?<![\w.-])([\w.-]+)=(?:"([^"]*)"|'([^']*)'|\{([^}]*)\}|([^;\s]*))/g;
+  return [...text.matchAll(parameter)]
+    .filter(([, name = ""]) => secretName.test(name))
+    .map((match) => match.slice(2).join(""));
 }
 
 /** A client may quote a secret decoded, encoded again, or inside a JSON or JavaScript string. */
@@ -127,7 +134,9 @@ function splitParameter(part: string, index: number): Split | undefined {
   let start = 0;
   for (const token of part.split(/[?;\s]/)) {
     const name = token.slice(0, Math.max(token.indexOf("="), 0));
-    if ((index > 0 || start > 0) && /^[\w.-]+$/.test(name) && secretName.test(name)) {
+    // At the start of an address, a parameter follows the scheme.
+    const form = index > 0 || start > 0 ? /^([\w.-]+)$/ : /^[\w+.-]+:([\w.-]+)$/;
+    if (secretName.test(form.exec(name)?.[1] ?? "")) {
       const end = start + name.length + 1;
       return { before: part.slice(0, end), secret: part.slice(end), after: "" };
     }

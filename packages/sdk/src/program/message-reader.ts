@@ -84,5 +84,6 @@ function parseLine(line: Buffer): JsonObject | undefined {
 
 /** A program may print its address, and a part of a password could not be masked later. */
 function startOf(line: string): string {
-  return line.slice(0, 20).replace(/(?<=:\/\/|=).+/s, "…");
+  const start = line.slice(0, 20);
+  return /[@=]/.test(line) ? start.replace(/(?<=[:=]).+/s, "…") : start;
 }

@@ -94,6 +94,10 @@ test.for([
 
 test.for([
   ["sql://host;password=sesame;ssl=true", "sesame"],
+  ["sql://host;keyspace=a;password=sesame;", "sesame"],
+  ["sql:password=sesame;host=h", "sesame"],
+  ["sql:host=h password='open sesame' ssl.mode=1", "open sesame"],
+  ["sql://host;pwd={open;sesame}", "open;sesame"],
   ["sql://app:open%20sesame!@host", "open+sesame%21"],
 ] as const)("the password of %s is masked as %s", ([address, quoted]) => {
   expect(redactMessage(`${quoted} is wrong`, address)).toBe("*** is wrong");

@@ -62,3 +62,11 @@ test("the size limit applies to each line, before it ends", () => {
     ProtocolError,
   );
 });
+
+test.for([
+  ["db://app:opensesame7opensesame7@host", "db:…"],
+  ["password=opensesame7opensesame7", "password=…"],
+  ["debug: connected to the server", "debug: connected to "],
+])("of the stray line %s, the error quotes only %s", ([line, start]) => {
+  expect(() => readInChunks(Buffer.from(`${line}\n`), [100])).toThrow(`starts with "${start}"`);
+});
