@@ -20,6 +20,8 @@ if (values["dry-run"]) {
   } finally {
     rmSync(copy, { recursive: true, force: true });
   }
+  for (const reason of await releaseBlockers(repository))
+    console.log(`before publishing: ${reason}`);
 } else {
   const reasons = await releaseBlockers(repository);
   for (const reason of reasons) console.error(reason);
