@@ -193,7 +193,7 @@ function program(name, file) {
 
 const mutants = program("mutants", "tools/mutants/main.ts");
 const libraries = program("client libraries", "tools/libraries/main.ts");
-const picture = program("terminal picture", "tools/picture/main.ts");
+const picture = program("pictures", "tools/picture/main.ts");
 const record = program("recording", "tools/release/record/main.ts");
 const fuzz = program("hostile inputs", "packages/sdk/test/hostile/cli/main.ts");
 const faults = program("faults", "packages/backend-raft/test/faults/cli/main.ts");
