@@ -16,8 +16,9 @@ import { createProgress } from "../src/cli/progress.ts";
 import { summaryLines } from "../src/cli/summary.ts";
 import { pluginSubject, renderReport, type Report, runSuite, type Subject } from "../src/index.ts";
 import { reportFormats } from "../src/report/report-files.ts";
-import { safeText } from "../src/subject/safe-text.ts";
+import { safeName, safeText } from "../src/subject/safe-text.ts";
 import { protectAddress } from "../src/subject/secrets.ts";
+import { shownAddress } from "../src/subject/shown-address.ts";
 import { failure } from "../src/vitest/failure.ts";
 import { requirement } from "./support/fake-backend.ts";
 import { sampleReport } from "./support/sample-report.ts";
@@ -138,6 +139,12 @@ test("the error of an address that cannot be parsed has no password", async () =
   const printed = await throwing(undefined, "driver", address).catch(inspect);
   expect(printed).toContain("Invalid URL");
   expect(printed).not.toContain("sesame");
+});
+
+test("a password right after the scheme is masked in a subject's name and command", () => {
+  const address = "mine:password=opensesame7;host=h";
+  expect(safeName(address)).toBe("mine:password=***;host=h");
+  expect(shownAddress(address)).toBe("mine:password=***");
 });
 
 test("no cut leaves a part of a password", () => {

@@ -8,14 +8,14 @@ const addresses = ((globalThis as { [key]?: Set<string> })[key] ??= new Set());
 
 /** A subject can keep its address to itself, so these are masked in any text. */
 const urlPassword = /(?<=\/\/)[^\s/:]{0,256}:(?!\d+["',;?])[^\s/]{1,4096}(?=@)/g;
-const passwordParameter = /(?<=[?&;][\w.-]{0,32}(?:password|pwd|secret|token)=)[^\s&;"']+/gi;
+const passwordParameter = /(?<=[?&;:][\w.-]{0,32}(?:password|pwd|secret|token)=)[^\s&;"']+/gi;
 
 /** Dropping this many characters beside a cut removes what is left of a secret that it split. */
 export const longestSecret = 4_096;
 
 /** From now on, the secrets of this address are masked. */
 export function protectAddress(address: string): void {
-  if (redactAddress(address) !== address) addresses.add(address);
+  if (redactMessage(address, address) !== address) addresses.add(address);
 }
 
 /** Masks secrets where they stand in an address. */

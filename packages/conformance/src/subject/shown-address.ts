@@ -19,5 +19,7 @@ export function shownAddress(address: string, help: BackendPlugin["help"] = []):
     .replaceAll(/(?<=[?&])[\w.-]+=(\w+)(?=&|$)/g, (all, value: string) =>
       isHarmless(value) ? "" : all,
     );
-  return redactAddress(rest) === rest ? address : redactAddress(address);
+  const shown = redactAddress(rest) === rest ? address : redactAddress(address);
+  // `redactAddress` does not look for a parameter right after the scheme.
+  return shown.replace(/^([\w+.:-]*(?:password|passwd|pwd|secret|token)=).*/is, "$1***");
 }

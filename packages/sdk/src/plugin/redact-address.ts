@@ -30,6 +30,7 @@ interface Split {
  * redactAddress("redis://app:hunter2@host/shop?db=2"); // "redis://***@host/shop?db=2"
  */
 export function redactAddress(address: string): string {
+  // Mix records store and compare the result, so it must stay the same for every address.
   const parts = address
     .split("&")
     .map((part, index) => masked(splitParameter(part, index)) ?? part);
@@ -69,22 +70,25 @@ function patternOf(secret: string): string | RegExp {
 function secretsOf(address: string, credentials: string): readonly string[] {
   const hasSecret = credentials.includes(":") || isTokenLike(credentials);
   const password = hasSecret ? credentials.slice(credentials.indexOf(":") + 1) : "";
-  const values = address.split("&").flatMap((part, index) => {
-    const split = splitParameter(part, index);
-    return split === undefined ? [] : [split.secret, ...connectionStringSecrets(part)];
-  });
+  const values = address
+    .split("&")
+    .flatMap((part, index) => [
+      splitParameter(part, index)?.secret ?? "",
+      ...connectionStringSecrets(part),
+    ]);
   const secrets = [password, ...values.filter((value) => !switchValue.test(value))].filter(
     (secret) => secret !== "",
   );
-  return secrets.flatMap(spellingsOf);
+  // One secret may be a part of another.
+  return secrets.flatMap(spellingsOf).toSorted((a, b) => b.length - a.length);
 }
 
 /** In a connection string, a value may be quoted, and more parameters may follow it. */
 function connectionStringSecrets(text: string): readonly string[] {
-  const parameter = /(?<![\w.-])([\w.-]+)=(?:"([^"]*)"|'([^']*)'|\{([^}]*)\}|([^;\s]*))/g;
-  return [...text.matchAll(parameter)]
-    .filter(([, name = ""]) => secretName.test(name))
-    .map((match) => match.slice(2).join(""));
+  return text.split(/[;\s]\s*(?=[\w.-]+=)|;(?=[\w ]+=|$)/).flatMap((parameter) => {
+    const value = /(?:password|passwd|pwd|secret|token)=(.*)/is.exec(parameter)?.[1]?.trim();
+    return value === undefined ? [] : [value.replace(/^["'{](.*)["'}]$/s, "$1")];
+  });
 }
 
 /** A client may quote a secret decoded, encoded again, or inside a JSON or JavaScript string. */
@@ -134,9 +138,7 @@ function splitParameter(part: string, index: number): Split | undefined {
   let start = 0;
   for (const token of part.split(/[?;\s]/)) {
     const name = token.slice(0, Math.max(token.indexOf("="), 0));
-    // At the start of an address, a parameter follows the scheme.
-    const form = index > 0 || start > 0 ? /^([\w.-]+)$/ : /^[\w+.-]+:([\w.-]+)$/;
-    if (secretName.test(form.exec(name)?.[1] ?? "")) {
+    if ((index > 0 || start > 0) && /^[\w.-]+$/.test(name) && secretName.test(name)) {
       const end = start + name.length + 1;
       return { before: part.slice(0, end), secret: part.slice(end), after: "" };
     }

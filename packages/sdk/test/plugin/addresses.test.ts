@@ -98,7 +98,13 @@ test.for([
   ["sql:password=sesame;host=h", "sesame"],
   ["sql:host=h password='open sesame' ssl.mode=1", "open sesame"],
   ["sql://host;pwd={open;sesame}", "open;sesame"],
+  ["sql://host;password= open sesame;User Id=app", "open sesame"],
+  ["sql://host;token=shop;password=shop-7;x=1", "shop-7"],
   ["sql://app:open%20sesame!@host", "open+sesame%21"],
 ] as const)("the password of %s is masked as %s", ([address, quoted]) => {
   expect(redactMessage(`${quoted} is wrong`, address)).toBe("*** is wrong");
+});
+
+test("a name that follows the scheme stays, because mix records compare it", () => {
+  expect(redactAddress("cql:keyspace=shop;host=a")).toBe("cql:keyspace=shop;host=a");
 });
