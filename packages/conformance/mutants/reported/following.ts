@@ -97,11 +97,21 @@ export const followingMutants: readonly Mutant[] = [
     title: "tries to reconnect its stream once, and then stops without an error",
     source: "https://github.com/apache/hugegraph/issues/3152",
     breaks: ["EXT-016"],
-    make: remote(
-      (inner, _handle, reached) => ({
+    make: remote((inner, _handle, reached) => {
+      // The SDK restarts a stream when its idle `sync` fails. Just before the end of an outage,
+      // that would hide the bug, so only a request that succeeds revives this client.
+      let hasGivenUp = false;
+      const revived = <T>(result: T): T => {
+        hasGivenUp = false;
+        return result;
+      };
+      return {
+        sync: () => inner.sync().then(revived),
+        commit: (transaction) => inner.commit(transaction).then(revived),
         async *follow(from, signal) {
           let position = from;
-          for (let failures = 0; failures < 2 && !signal.aborted; failures++) {
+          let failures = hasGivenUp ? 2 : 0;
+          for (; failures < 2 && !signal.aborted; failures++) {
             try {
               for await (const event of inner.follow(position, signal)) {
                 if (event.type === "changes") position = Number(event.position);
@@ -112,12 +122,13 @@ export const followingMutants: readonly Mutant[] = [
               await new Promise((resolve) => setTimeout(resolve, signal.aborted ? 0 : 100));
             }
           }
-          if (!signal.aborted) reached();
+          if (signal.aborted) return;
+          hasGivenUp = true;
+          reached();
           await aborted(signal);
         },
-      }),
-      impatient,
-    ),
+      };
+    }, impatient),
   },
   {
     id: "subscription-not-renewed",

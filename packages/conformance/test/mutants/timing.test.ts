@@ -1,6 +1,6 @@
 /** A mutant's result does not depend on the machine's speed, and its waits are bounded. */
 
-import { setImmediate as nextTurn } from "node:timers/promises";
+import { setImmediate as nextTurn, setTimeout as sleep } from "node:timers/promises";
 import { expect, onTestFinished, test } from "vitest";
 import { judgeMutant, type Mutant, mutants } from "../../mutants/index.ts";
 import { requirements, runSuite } from "../../src/index.ts";
@@ -12,8 +12,8 @@ function mutantNamed(id: string): Mutant {
 }
 
 /** Stands in for another check that computes, or for a process that waits for a core. */
-function blockProcess(): void {
-  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 120);
+function blockProcess(milliseconds = 120): void {
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, milliseconds);
 }
 
 async function faultsOf(mutant: Mutant): Promise<readonly string[]> {
@@ -55,4 +55,15 @@ test("a lost subscription does not make a sweep wait after every fault", async (
   expect(losses).toBeGreaterThan(0);
   // The check disconnects two handles, about 25 times in all.
   expect(losses).toBeLessThanOrEqual(8);
+});
+
+test("a stream that gives up is found wherever the SDK's idle sync falls in the outage", async () => {
+  let blocks = 0;
+  const blocking = setInterval(() => blockProcess((blocks++ * 137) % 500), 600);
+  onTestFinished(() => clearInterval(blocking));
+  const runs = Array.from({ length: 12 }, async (_, index) => {
+    await sleep(index * 430);
+    return await faultsOf(mutantNamed("reconnects-only-once"));
+  });
+  expect((await Promise.all(runs)).flat()).toEqual([]);
 });
