@@ -72,11 +72,23 @@ export function pinnedManifest(dependencies, lockfile) {
   const overrides = Object.fromEntries(
     [...locked].flatMap(([name, [version = "", another]]) => (another ? [] : [[name, version]])),
   );
+  const ofRoot = rootVersions(lockfile);
   const pinned = Object.entries(dependencies).map(([name, range]) => [
     name,
-    overrides[name] ?? range,
+    ofRoot.get(name) ?? range,
   ]);
   return { dependencies: Object.fromEntries(pinned), overrides };
+}
+
+/**
+ * The versions that the root itself uses. A tool may lock another version of the same package.
+ * @param {string} lockfile
+ * @returns {Map<string, string>}
+ */
+function rootVersions(lockfile) {
+  const [importer = ""] = /^ {2}\.:\n(?: {4}.*\n)*/m.exec(lockfile) ?? [];
+  const entries = importer.matchAll(/^ {6}'?([^\s']+)'?:\n.*\n {8}version: ([^\s(]+)/gm);
+  return new Map([...entries].map(([, name = "", version = ""]) => [name, version]));
 }
 
 function clearModules() {
