@@ -1,25 +1,27 @@
 /**
- * Runs the command on a machine that really is slow, by suspending its process most of the time.
+ * Runs the command on a machine that really is slow, because busy processes share its core.
  */
 
-import type { ChildProcess } from "node:child_process";
+import { type ChildProcess, execFileSync, spawn } from "node:child_process";
+import { readFileSync } from "node:fs";
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { runCommand } from "./support/run-command.ts";
 
-/** Lets a process run for 40 ms of each 200 ms, from its first line on, until it ends. */
-function slowDown(child: ChildProcess): void {
-  child.stdout?.once("data", () => {
-    let isStopped = false;
-    const turn = (): void => {
-      if (child.exitCode !== null || child.signalCode !== null) return;
-      isStopped = child.kill(isStopped ? "SIGCONT" : "SIGSTOP") && !isStopped;
-      setTimeout(turn, isStopped ? 160 : 40);
-    };
-    turn();
-  });
+/**
+ * Leaves a process at most a quarter of one core until it ends. The kernel enforces that
+ * share. Timers in this process could not, because they are late whenever it collects garbage.
+ */
+function slowDown({ pid }: ChildProcess): void {
+  const status = readFileSync("/proc/self/status", "utf8");
+  const [, core = ""] = /^Cpus_allowed_list:\s*(\d+)/m.exec(status) ?? [];
+  execFileSync("taskset", ["--cpu-list", "--pid", core, `${pid}`]);
+  // The loop ends with the command, even if this process is killed.
+  const loop = `while kill -0 ${pid}; do :; done`;
+  for (let count = 0; count < 3; count++)
+    spawn("taskset", ["--cpu-list", core, "sh", "-c", loop], { stdio: "ignore" });
 }
 
 test("a timeout on an overloaded machine is inconclusive, in the exit status and in every report", async () => {
