@@ -6,6 +6,7 @@ import {
   createBackend,
   createInMemoryBackend,
   wrapBackend,
+  redactAddress,
 } from "@engenho/sdk";
 import fc from "fast-check";
 import { afterEach, expect, test } from "vitest";
@@ -141,10 +142,26 @@ test("the error of an address that cannot be parsed has no password", async () =
   expect(printed).not.toContain("sesame");
 });
 
-test("a password right after the scheme is masked in a subject's name and command", () => {
-  const address = "mine:password=opensesame7;host=h";
-  expect(safeName(address)).toBe("mine:password=***;host=h");
-  expect(shownAddress(address)).toBe("mine:password=***");
+test("a connection string's secret is in no name, command or message, wherever it stands", () => {
+  const forms = fc.record({
+    before: fc.constantFrom("mine:", "jdbc:mine:", "mine:host=h;", "mine:host=h ", "mine://h?"),
+    name: fc.constantFrom("password", "passwd", "pwd", "pass", "apiKey", "AccountKey", "token"),
+    quotes: fc.constantFrom("", "''", '""', "{}"),
+    after: fc.constantFrom("", ";port=1", " port=1", "&port=1", ";readonly", ";sslkey=k.pem"),
+  });
+  // Protected addresses add up, so each case needs a secret of its own.
+  let cases = 0;
+  fc.assert(
+    fc.property(forms, ({ before, name, quotes, after }) => {
+      const secret = `Opener${cases++}x`;
+      const address = `${before}${name}=${quotes.charAt(0)}${secret}${quotes.charAt(1)}${after}`;
+      protectAddress(address);
+      const message = safeText(`${secret} is wrong for ${address}`);
+      const names = [address, redactAddress(address)].map((each) => safeName(each));
+      expect([...names, shownAddress(address), message].join()).not.toContain(secret);
+    }),
+    { seed },
+  );
 });
 
 test("no cut leaves a part of a password", () => {

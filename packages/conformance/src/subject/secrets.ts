@@ -13,16 +13,23 @@ const passwordParameter = /(?<=[?&;:][\w.-]{0,32}(?:password|pwd|secret|token)=)
 /** Dropping this many characters beside a cut removes what is left of a secret that it split. */
 export const longestSecret = 4_096;
 
+/** Unlike `redactAddress`, this also masks a parameter right after the scheme. */
+export function maskedAddress(address: string): string {
+  return redactMessage(address, address);
+}
+
 /** From now on, the secrets of this address are masked. */
 export function protectAddress(address: string): void {
-  if (redactMessage(address, address) !== address) addresses.add(address);
+  if (maskedAddress(address) !== address) addresses.add(address);
 }
 
 /** Masks secrets where they stand in an address. */
 export function maskAddresses(text: string): string {
   let masked = text;
-  for (const address of addresses)
-    masked = masked.replaceAll(address, () => redactAddress(address));
+  for (const address of addresses) {
+    for (const spelling of [address, redactAddress(address)])
+      masked = masked.replaceAll(spelling, () => maskedAddress(address));
+  }
   return masked.replaceAll(urlPassword, "***").replaceAll(passwordParameter, "***");
 }
 

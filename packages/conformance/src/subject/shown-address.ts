@@ -1,6 +1,7 @@
 /** Decides how output and reports spell an address, so that its commands can be pasted. */
 
-import { type BackendPlugin, redactAddress, redactMessage } from "@engenho/sdk";
+import { type BackendPlugin, redactMessage } from "@engenho/sdk";
+import { maskedAddress } from "./secrets.ts";
 
 /** A plugin's help with `//user@` or `//[USER[:PASSWORD]@]`. */
 const takesLoneUser = /\/\/\[?user(?:name)?(?:\[:\w+\])?@/i;
@@ -19,7 +20,5 @@ export function shownAddress(address: string, help: BackendPlugin["help"] = []):
     .replaceAll(/(?<=[?&])[\w.-]+=(\w+)(?=&|$)/g, (all, value: string) =>
       isHarmless(value) ? "" : all,
     );
-  const shown = redactAddress(rest) === rest ? address : redactAddress(address);
-  // `redactAddress` does not look for a parameter right after the scheme.
-  return shown.replace(/^([\w+.:-]*(?:password|passwd|pwd|secret|token)=).*/is, "$1***");
+  return maskedAddress(rest) === rest ? address : maskedAddress(address);
 }

@@ -2,6 +2,9 @@
 
 const secretName = /pass|pwd|secret|token|key|auth|cred|sig/i;
 
+/** A secret parameter right after the scheme, with the rest of the address. */
+const leadingSecret = /^([\w+.-]+:[\w+.:-]*(?:pass|passwd|password|pwd|secret|token|key)=).*/is;
+
 /** The value of a switch such as `getServerKey=true`. Masking it would garble every message. */
 const switchValue = /^(?:true|false|yes|no|on|off|0|1)$/i;
 
@@ -24,13 +27,13 @@ interface Split {
 
 /**
  * Returns the address with `***` in place of a user and password, and of parameters whose names
- * suggest a secret.
+ * suggest a secret. A parameter right after the scheme stays: only {@link redactMessage} masks it.
  *
  * @example
  * redactAddress("redis://app:hunter2@host/shop?db=2"); // "redis://***@host/shop?db=2"
  */
 export function redactAddress(address: string): string {
-  // Mix records store and compare the result, so it must stay the same for every address.
+  // Mix records store and compare the result, so it must not change between releases.
   const parts = address
     .split("&")
     .map((part, index) => masked(splitParameter(part, index)) ?? part);
@@ -43,10 +46,14 @@ export function redactAddress(address: string): string {
  * often quote a URL.
  */
 export function redactMessage(message: string, address: string): string {
-  const shown = redactAddress(address);
+  const redacted = redactAddress(address);
+  const shown = redacted.replace(leadingSecret, "$1***");
+  if (shown === address) return withoutSecrets(message, address);
   // The password "postgres" must not be masked where it is the address's scheme.
-  const parts =
-    shown === address ? [message] : message.replaceAll(address, () => shown).split(shown);
+  const parts = message
+    .split(address)
+    .flatMap((part) => part.split(redacted))
+    .flatMap((part) => part.split(shown));
   return parts.map((part) => withoutSecrets(part, address)).join(shown);
 }
 
@@ -70,12 +77,11 @@ function patternOf(secret: string): string | RegExp {
 function secretsOf(address: string, credentials: string): readonly string[] {
   const hasSecret = credentials.includes(":") || isTokenLike(credentials);
   const password = hasSecret ? credentials.slice(credentials.indexOf(":") + 1) : "";
-  const values = address
-    .split("&")
-    .flatMap((part, index) => [
-      splitParameter(part, index)?.secret ?? "",
-      ...connectionStringSecrets(part),
-    ]);
+  const values = address.split("&").flatMap((part, index) => {
+    const rest = splitParameter(part, index)?.secret;
+    if (rest === undefined && !leadingSecret.test(part)) return [];
+    return [rest ?? "", ...connectionStringSecrets(part)];
+  });
   const secrets = [password, ...values.filter((value) => !switchValue.test(value))].filter(
     (secret) => secret !== "",
   );
@@ -83,12 +89,19 @@ function secretsOf(address: string, credentials: string): readonly string[] {
   return secrets.flatMap(spellingsOf).toSorted((a, b) => b.length - a.length);
 }
 
-/** In a connection string, a value may be quoted, and more parameters may follow it. */
+/**
+ * Dialects disagree on where a value ends: at its closing quote, at a separator, or only at the
+ * next parameter. So every reading counts.
+ */
 function connectionStringSecrets(text: string): readonly string[] {
-  return text.split(/[;\s]\s*(?=[\w.-]+=)|;(?=[\w ]+=|$)/).flatMap((parameter) => {
-    const value = /(?:password|passwd|pwd|secret|token)=(.*)/is.exec(parameter)?.[1]?.trim();
-    return value === undefined ? [] : [value.replace(/^["'{](.*)["'}]$/s, "$1")];
-  });
+  const readings = [
+    /(?<![\w.-])([\w.-]+)=\s*(?:"([^"]*)"|'([^']*)'|\{([^}]*)\}|([^;\s]*))/g,
+    /(?<![\w.-])([\w.-]+)=(.*?)(?=[;\s]\s*[\w.-]+=|;[\w ]+=|;?$)/gs,
+  ];
+  return readings
+    .flatMap((reading) => [...text.matchAll(reading)])
+    .filter(([, name = ""]) => secretName.test(name))
+    .map((match) => match.slice(2).join("").trim());
 }
 
 /** A client may quote a secret decoded, encoded again, or inside a JSON or JavaScript string. */

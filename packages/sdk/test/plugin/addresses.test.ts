@@ -100,6 +100,11 @@ test.for([
   ["sql://host;pwd={open;sesame}", "open;sesame"],
   ["sql://host;password= open sesame;User Id=app", "open sesame"],
   ["sql://host;token=shop;password=shop-7;x=1", "shop-7"],
+  ["sql://host;AccountKey=sesame;x=1", "sesame"],
+  ["sql://host;pwd={open;x=sesame};y=1", "open;x=sesame"],
+  ["sql:password='open x=sesame' y=1", "open x=sesame"],
+  ["sql://host;password=sesame;readonly", "sesame"],
+  ["sql:apiKey=sesame", "sesame"],
   ["sql://app:open%20sesame!@host", "open+sesame%21"],
 ] as const)("the password of %s is masked as %s", ([address, quoted]) => {
   expect(redactMessage(`${quoted} is wrong`, address)).toBe("*** is wrong");
@@ -107,4 +112,11 @@ test.for([
 
 test("a name that follows the scheme stays, because mix records compare it", () => {
   expect(redactAddress("cql:keyspace=shop;host=a")).toBe("cql:keyspace=shop;host=a");
+  expect(redactMessage("no shop", "cql:keyspace=shop;host=a")).toBe("no shop");
+});
+
+test("a message loses a secret after the scheme, also where it quotes the redacted address", () => {
+  const address = "sql:password=sesame;sslkey=a";
+  for (const quoted of [address, redactAddress(address)])
+    expect(redactMessage(`${quoted} is down`, address)).toBe("sql:password=*** is down");
 });
