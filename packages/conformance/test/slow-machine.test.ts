@@ -11,17 +11,19 @@ import { expect, onTestFinished, test } from "vitest";
 import { runCommand } from "./support/run-command.ts";
 
 /**
- * Leaves a process at most a quarter of one core until it ends. The kernel enforces that
+ * Leaves a process about a quarter of one core until the test ends. The kernel enforces that
  * share. Timers in this process could not, because they are late whenever it collects garbage.
  */
-function slowDown({ pid }: ChildProcess): void {
+function slowDown(child: ChildProcess): void {
   const status = readFileSync("/proc/self/status", "utf8");
   const [, core = ""] = /^Cpus_allowed_list:\s*(\d+)/m.exec(status) ?? [];
-  execFileSync("taskset", ["--cpu-list", "--pid", core, `${pid}`]);
-  // The loop ends with the command, even if this process is killed.
-  const loop = `while kill -0 ${pid}; do :; done`;
-  for (let count = 0; count < 3; count++)
-    spawn("taskset", ["--cpu-list", core, "sh", "-c", loop], { stdio: "ignore" });
+  execFileSync("taskset", ["--cpu-list", "--pid", core, `${child.pid}`]);
+  // The limit on CPU time ends a loop even if this process is killed.
+  const loop = ["--cpu-list", core, "sh", "-c", "ulimit -t 60; while :; do :; done"];
+  const busy = Array.from({ length: 3 }, () => spawn("taskset", loop, { stdio: "ignore" }));
+  onTestFinished(() => {
+    for (const each of [child, ...busy]) each.kill("SIGKILL");
+  });
 }
 
 test("a timeout on an overloaded machine is inconclusive, in the exit status and in every report", async () => {

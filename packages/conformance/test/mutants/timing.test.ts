@@ -57,7 +57,7 @@ test("a lost subscription does not make a sweep wait after every fault", async (
   expect(losses).toBeLessThanOrEqual(8);
 });
 
-test("a stream that gives up is found wherever the SDK's idle sync falls in the outage", async () => {
+test("a stream that gives up is found although a blocked process shifts the SDK's idle sync", async () => {
   let blocks = 0;
   const blocking = setInterval(() => blockProcess((blocks++ * 137) % 500), 600);
   onTestFinished(() => clearInterval(blocking));
