@@ -48,3 +48,10 @@ test("a missing source is an error, and creates nothing", () => {
   expect(() => copyDirectory(join(from, "missing"), to)).toThrow(/ENOENT/);
   expect(fs.existsSync(to)).toBe(false);
 });
+
+test("a link is copied as a link", () => {
+  const { from, to } = directories();
+  fs.symlinkSync("inner", join(from, "current"));
+  copyDirectory(from, to);
+  expect(fs.readlinkSync(join(to, "current"))).toBe("inner");
+});

@@ -1,7 +1,8 @@
 /** A bucket or a client that cannot be trusted is refused, and never taken for an empty store. */
 
+import { BackendError } from "@engenho/sdk";
 import { createObjectStoreBackend } from "@engenho/sdk/object-store";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { body, failure } from "../backend/support.ts";
 import { SimulatedBucket } from "./simulated-bucket.ts";
 
@@ -37,3 +38,31 @@ test.for([
     reason: expect.stringContaining(`${method} `),
   });
 });
+
+test("a commit that the bucket refuses has no effect, even if the bucket then refuses reads", async () => {
+  const bucket = await bucketWithData();
+  let isRefusing = false;
+  await using store = await bucket.open(async ({ method, key }, send) => {
+    isRefusing ||= method === "create" && key.endsWith(".commit");
+    if (isRefusing) throw new BackendError("permission_denied", "expired", { outcome: "none" });
+    return send();
+  });
+  expect(await failure(store.apply("native", body("b")))).toMatchObject({
+    code: "permission_denied",
+    outcome: "none",
+  });
+});
+
+test.for([{ remove: undefined }, { maxObjectBytes: 1 }])(
+  "a client with %o is refused and closed before any request",
+  async (fault) => {
+    const bucket = new SimulatedBucket();
+    const close = vi.fn<() => Promise<void>>(async () => {});
+    const client = Object.assign(bucket.client(), fault, { close });
+    await expect(createObjectStoreBackend(client, { name: "test" })).rejects.toThrow(
+      `objects.${Object.keys(fault).join()} must be`,
+    );
+    expect(close).toHaveBeenCalledOnce();
+    expect(bucket.requests).toEqual([]);
+  },
+);

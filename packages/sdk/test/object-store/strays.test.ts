@@ -106,3 +106,56 @@ test("with busy writers, the store is corrupt or has every write since the resto
   await fc.assert(property, { numRuns: 60 });
   expect(opened).toBeGreaterThan(40);
 });
+
+test("acknowledged commits after a replaced one are corrupt, and not passed as strays", async () => {
+  const bucket = new SimulatedBucket();
+  const write = async (...names: string[]) => {
+    await using store = await bucket.open();
+    for (const name of names) await store.apply("native", body(name));
+  };
+  await write("a");
+  const backup = new Map(bucket.objects);
+  await write("other");
+  const key = bucket.keys(/commit/).at(-1) ?? "";
+  const ofOtherHistory = bucket.objects.get(key);
+  assert(ofOtherHistory);
+  bucket.objects = backup;
+  await write("b", "c", "d");
+  const whole = new Map(bucket.objects);
+
+  const mixed = new Map(bucket.objects.set(key, ofOtherHistory));
+  expect(await failure(bucket.open())).toMatchObject({
+    code: "corrupt",
+    reason: expect.stringContaining(`put back the right ${key}`),
+  });
+  expect(bucket.objects).toEqual(mixed);
+
+  bucket.objects = whole;
+  await using repaired = await bucket.open();
+  expect(await namesIn(repaired)).toEqual(["a", "b", "c", "d"]);
+});
+
+test.for(["clean-up", "purge"])(
+  "a %s does not write a checkpoint of commits that the bucket has lost",
+  async (task) => {
+    const bucket = new SimulatedBucket();
+    let backup = bucket.objects;
+    const network: Network = async ({ method, key }, send) => {
+      // Both start by listing all objects.
+      if (method === "list" && key === "") bucket.objects = backup;
+      return send();
+    };
+    const store = await bucket.open(network, { purge: task === "purge" });
+    await store.apply("native", body("kept"));
+    backup = new Map(bucket.objects);
+    const writes = task === "purge" ? 1 : 500;
+    for (let index = 0; index < writes && bucket.objects !== backup; index++) {
+      await store.apply("native", body("lost", `${index}`));
+      await settle();
+    }
+    await store.close();
+    expect(bucket.objects).toBe(backup);
+    await using reopened = await bucket.open();
+    expect(await namesIn(reopened)).toEqual(["kept"]);
+  },
+);

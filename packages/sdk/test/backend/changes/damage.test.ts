@@ -1,6 +1,6 @@
 /** Corruption reported by a change stream. */
 
-import type { FeedEvent, Revision, StoreChange } from "@engenho/sdk";
+import { createBackend, type FeedEvent, type Revision, type StoreChange } from "@engenho/sdk";
 import { expect, test } from "vitest";
 import { body, failure, open, ref } from "../support.ts";
 import { SharedSystem, SystemDriver } from "./shared-system.ts";
@@ -75,4 +75,15 @@ test.for<[string, StoreChange[], number]>([
     }),
   );
   expect(backend.diagnostics().counts.damaged).toBe(damaged);
+});
+
+test("a list at an earlier position does not leave out an unreadable entry", async () => {
+  const entry = { ref: ref("a"), envelope: Uint8Array.of(1, 2, 3), revision: "1" as Revision };
+  await using backend = await createBackend(new SystemDriver(new SharedSystem()), {
+    name: "test",
+    positions: { of: BigInt, loadAt: async () => [entry] },
+  });
+  await backend.apply("native", body("a"));
+  const listing = backend.list("Job", undefined, "native", { atPosition: "1" });
+  expect((await failure(listing)).code).toBe("corrupt");
 });

@@ -121,3 +121,17 @@ test("syncResource without sync is rejected", async () => {
   driver.syncResource = async () => undefined;
   await expect(open(driver)).rejects.toThrow("driver.syncResource requires driver.sync");
 });
+
+test("a corrupt entry that another client removed is not found, although the stream lags", async () => {
+  const driver = new SystemDriver(new SharedSystem(), { hasSyncResource: true });
+  driver.system.put(ref("a"), Uint8Array.of(1, 2, 3));
+  await using store = await open(driver);
+  expect((await failure(store.get(ref("a"), "native"))).code).toBe("corrupt");
+  const feed = new Gate();
+  driver.at = (stage) => (stage === "event" ? feed.passed : undefined);
+  driver.system.remove(ref("a"));
+  const read = failure(store.get(ref("a"), "native"));
+  await settle();
+  feed.open();
+  expect((await read).code).toBe("not_found");
+});

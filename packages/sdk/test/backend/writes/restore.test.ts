@@ -181,3 +181,17 @@ test.each([
   const entries = [..."ab"].map((name) => ({ ref: ref(name), envelope: body(name) }));
   expect(await failure(backend.restore(encodeSnapshot(entries)))).toMatchObject(expected);
 });
+
+test("a restore removes nothing while a part of the system cannot be read", async () => {
+  const driver = Object.assign(new MapDriver(), {
+    checkReadable: () =>
+      Promise.reject(new BackendError("timeout", "no reply", { outcome: "unknown" })),
+  });
+  driver.stored.set("a", { ref: ref("a"), envelope: body("a") });
+  await using backend = await open(driver);
+  expect(await failure(backend.restore(encodeSnapshot([])))).toMatchObject({
+    code: "timeout",
+    outcome: "none",
+  });
+  expect(driver.steps).toEqual([]);
+});
