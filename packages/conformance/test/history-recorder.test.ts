@@ -75,3 +75,14 @@ test("in the settled history, the next write of its resource ends an unknown wri
   await recorder.write(2, correct, { ref, value: "v3" });
   expect(recorder.settledHistory[0]?.return).toBe(recorder.history[2]?.return);
 });
+
+test("a snapshot is recorded as a get of each resource", async () => {
+  await using backend = await createInMemoryBackend();
+  const recorder = new HistoryRecorder();
+  await recorder.write(1, backend, { ref, value: "v1" });
+  await recorder.snapshot(2, backend, [ref, { ...ref, name: "absent" }]);
+  expect(recorder.history.slice(1)).toMatchObject([
+    { client: 2, input: { verb: "get" }, result: { type: "found", body: "v1" } },
+    { client: 2, input: { verb: "get" }, result: { type: "not_found" } },
+  ]);
+});

@@ -46,3 +46,12 @@ test.each<[string, readonly WatchEvent[], string]>([
     expect(await failure).toContain(`a watch: no event arrived${behind} within 5 s`);
   },
 );
+
+test("a reset is no change, and a change is no part of an initial state", async () => {
+  const reset: WatchEvent = { type: "reset", reason: "overflow" };
+  await expect(recorderOf([reset, modified], "ends").nextChange("a watch")).rejects.toThrow(
+    "expected a change, got a reset (overflow)",
+  );
+  const early = recorderOf([modified, { type: "bookmark", cursor }], "ends");
+  await expect(early.initialState("a watch")).rejects.toThrow('contains a "modified" event');
+});
