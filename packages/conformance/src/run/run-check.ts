@@ -2,7 +2,7 @@
 
 import { samplesOf } from "../checks/fixtures/apply-manifests.ts";
 import type { CheckContext } from "../stores/check-context.ts";
-import type { CheckSettings } from "../stores/check-settings.ts";
+import { type CheckSettings, isQuick, sizeOf } from "../stores/check-settings.ts";
 import { completeContext } from "../stores/complete-context.ts";
 import type { Check, Context, Store } from "../stores/context.ts";
 import type { OpenStores } from "../stores/open-stores.ts";
@@ -54,13 +54,14 @@ export async function runCheck(
     recordError(signal);
     throw signal;
   };
+  const isListed = hasKnownFailures && !continues;
   let first: Store | undefined;
   const store = (): Store => {
     if (first === undefined) throw new Error("a check with its own stores has no first store");
     return first;
   };
   try {
-    const context: CheckContext & Pick<Context, "runCase" | "hasKnownFailures"> = {
+    const context: CheckContext & Pick<Context, "runCase" | "hasKnownFailures" | "mayStopEarly"> = {
       get backend() {
         return store().backend;
       },
@@ -89,6 +90,7 @@ export async function runCheck(
       handles: grantedHandles(requirement, handleLimit(subject, settings.maxHandles)),
       subject,
       hasKnownFailures,
+      mayStopEarly: isQuick(sizeOf(settings)) && !isListed,
       hasSteps: subject.steps === true,
       openAnother: (onStep) => stores.openFresh(onStep),
       openRelayed: (onStep) => stores.openRelayed(onStep),

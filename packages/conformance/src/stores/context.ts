@@ -33,6 +33,11 @@ export interface Context extends Required<CheckContext> {
   readonly replay: string | undefined;
   /** Whether the run accepts some bugs, so that the cause of a failure decides its status. */
   readonly hasKnownFailures: boolean;
+  /**
+   * Whether the check may leave out cases when its time is up. A known failure may not, because it
+   * would pass on a busy machine, and that fails the run.
+   */
+  readonly mayStopEarly: boolean;
   openAnother(onStep?: StepListener): Promise<Store>;
   openRelayed(onStep?: StepListener): Promise<Store>;
   prepareRelayed(): Promise<Store>;

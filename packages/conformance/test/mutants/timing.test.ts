@@ -67,3 +67,13 @@ test("a stream that gives up is found although a blocked process shifts the SDK'
   });
   expect((await Promise.all(runs)).flat()).toEqual([]);
 });
+
+test("a known failure does not pass because a quick run is out of time", async () => {
+  const subject = mutantNamed("deleted-by-emptying").make(() => {});
+  // The sequences of one write use up the time limit, and the bug needs two writes.
+  const open: typeof subject.open = (context) => sleep(1_100).then(() => subject.open(context));
+  const slow = { ...subject, open, maxHandles: 8, knownFailures: { "DUR-008": "torn deletes" } };
+  const report = await runSuite([slow], requirements, { ids: ["DUR-008"], quick: true });
+  expect(report.subjects[0]?.requirements).toMatchObject([{ status: "known-failure" }]);
+  expect(report.exitStatus).toBe(0);
+});

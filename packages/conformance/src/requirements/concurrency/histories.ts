@@ -28,7 +28,6 @@ import {
   writeWithoutWaiting,
 } from "../../checks/scenarios/index.ts";
 import { findStaleRead, relaxReads } from "../../checks/sessions.ts";
-import { isQuick } from "../../stores/check-settings.ts";
 import type { Context } from "../../stores/context.ts";
 import { allOf } from "../applicability.ts";
 import { concurrencyMust } from "../chapters.ts";
@@ -227,7 +226,7 @@ async function sessionGuaranteesHold(context: Context): Promise<void> {
 }
 
 async function forPrograms(
-  { seed, full, size, note }: Context,
+  { seed, full, mayStopEarly, note }: Context,
   programs: Arbitrary<Program>,
   backends: Stage["backends"],
   checkHistory: (history: readonly Operation[]) => void,
@@ -242,7 +241,7 @@ async function forPrograms(
       await runProgram(program, scheduler, { backends, refs, recorder });
       checkHistory(recorder.history);
     },
-    { seed, numRuns, timeLimitMs: isQuick(size) ? 10_000 : Infinity },
+    { seed, numRuns, timeLimitMs: mayStopEarly ? 10_000 : Infinity },
   );
   if (completed < numRuns) note(`quick mode ran ${completed} of ${numRuns} random programs`);
 }

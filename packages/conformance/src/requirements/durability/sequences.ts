@@ -176,7 +176,7 @@ const quickModeLimitMs = 1_000;
 
 function crashEverySequence(by: CrashHook, maxWrites: (full: boolean) => number): Check {
   const check: Check = async (context) => {
-    const deadline = isQuick(context.size) ? performance.now() + quickModeLimitMs : Infinity;
+    const deadline = context.mayStopEarly ? performance.now() + quickModeLimitMs : Infinity;
     const shard = context.part;
     const shortestFirst = sequences(context.capabilities, maxWrites(context.full))
       .toSorted((one, other) => one.length - other.length)
