@@ -142,7 +142,7 @@ test("the error of an address that cannot be parsed has no password", async () =
   expect(printed).not.toContain("sesame");
 });
 
-test("a connection string's secret is in no name, command or message, wherever it stands", () => {
+test("a connection string's secret is in no name, command or message", () => {
   const forms = fc.record({
     before: fc.constantFrom("mine:", "jdbc:mine:", "mine:host=h;", "mine:host=h ", "mine://h?"),
     name: fc.constantFrom("password", "passwd", "pwd", "pass", "apiKey", "AccountKey", "token"),

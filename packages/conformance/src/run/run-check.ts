@@ -54,6 +54,7 @@ export async function runCheck(
     recordError(signal);
     throw signal;
   };
+  // In a run with a list, only the requirements that are not on it continue after a failure.
   const isListed = hasKnownFailures && !continues;
   let first: Store | undefined;
   const store = (): Store => {

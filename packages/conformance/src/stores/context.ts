@@ -35,7 +35,7 @@ export interface Context extends Required<CheckContext> {
   readonly hasKnownFailures: boolean;
   /**
    * Whether the check may leave out cases when its time is up. A known failure may not, because it
-   * would pass on a busy machine, and that fails the run.
+   * could pass on a busy machine, and that fails the run.
    */
   readonly mayStopEarly: boolean;
   openAnother(onStep?: StepListener): Promise<Store>;

@@ -2,8 +2,8 @@
 
 const secretName = /pass|pwd|secret|token|key|auth|cred|sig/i;
 
-/** A secret parameter right after the scheme, with the rest of the address. */
-const leadingSecret = /^([\w+.-]+:[\w+.:-]*(?:pass|passwd|password|pwd|secret|token|key)=).*/is;
+/** A secret parameter that comes first, or right after the scheme. */
+const leadingSecret = /^[\w+.:-]*(?:\bpass|passwd|password|pwd|secret|token|key)=/i;
 
 /** The value of a switch such as `getServerKey=true`. Masking it would garble every message. */
 const switchValue = /^(?:true|false|yes|no|on|off|0|1)$/i;
@@ -47,7 +47,10 @@ export function redactAddress(address: string): string {
  */
 export function redactMessage(message: string, address: string): string {
   const redacted = redactAddress(address);
-  const shown = redacted.replace(leadingSecret, "$1***");
+  // With an @ in its value, that parameter has been taken for a user and masked in part.
+  const shown = leadingSecret.test(address)
+    ? redacted.replace(/(?:(?<==)|\*).*/s, "***")
+    : redacted;
   if (shown === address) return withoutSecrets(message, address);
   // The password "postgres" must not be masked where it is the address's scheme.
   const parts = message
@@ -79,8 +82,9 @@ function secretsOf(address: string, credentials: string): readonly string[] {
   const password = hasSecret ? credentials.slice(credentials.indexOf(":") + 1) : "";
   const values = address.split("&").flatMap((part, index) => {
     const rest = splitParameter(part, index)?.secret;
-    if (rest === undefined && !leadingSecret.test(part)) return [];
-    return [rest ?? "", ...connectionStringSecrets(part)];
+    const hasSecretName = rest !== undefined || leadingSecret.test(part);
+    // Dialects disagree on where a value ends, so every reading counts.
+    return [rest ?? "", ...upToNextParameter(part), ...(hasSecretName ? upToSeparator(part) : [])];
   });
   const secrets = [password, ...values.filter((value) => !switchValue.test(value))].filter(
     (secret) => secret !== "",
@@ -89,19 +93,20 @@ function secretsOf(address: string, credentials: string): readonly string[] {
   return secrets.flatMap(spellingsOf).toSorted((a, b) => b.length - a.length);
 }
 
-/**
- * Dialects disagree on where a value ends: at its closing quote, at a separator, or only at the
- * next parameter. So every reading counts.
- */
-function connectionStringSecrets(text: string): readonly string[] {
-  const readings = [
-    /(?<![\w.-])([\w.-]+)=\s*(?:"([^"]*)"|'([^']*)'|\{([^}]*)\}|([^;\s]*))/g,
-    /(?<![\w.-])([\w.-]+)=(.*?)(?=[;\s]\s*[\w.-]+=|;[\w ]+=|;?$)/gs,
-  ];
-  return readings
-    .flatMap((reading) => [...text.matchAll(reading)])
+/** The passwords of a connection string, if a value ends only where the next parameter starts. */
+function upToNextParameter(text: string): readonly string[] {
+  return text.split(/[;\s]\s*(?=[\w.-]+=)|;(?=[\w ]+=|$)/).flatMap((parameter) => {
+    const value = /(?:password|passwd|pwd|secret|token)=(.*)/is.exec(parameter)?.[1]?.trim();
+    return value === undefined ? [] : [value.replace(/^["'{](.*)["'}]$/s, "$1")];
+  });
+}
+
+/** Its secrets, if a value ends at its closing quote, or else at a space or a semicolon. */
+function upToSeparator(text: string): readonly string[] {
+  const parameter = /(?<![\w.-])([\w.-]+)=(?:"([^"]*)"|'([^']*)'|\{([^}]*)\}|([^;\s]*))/g;
+  return [...text.matchAll(parameter)]
     .filter(([, name = ""]) => secretName.test(name))
-    .map((match) => match.slice(2).join("").trim());
+    .map((match) => match.slice(2).join(""));
 }
 
 /** A client may quote a secret decoded, encoded again, or inside a JSON or JavaScript string. */

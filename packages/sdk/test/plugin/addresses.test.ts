@@ -105,6 +105,10 @@ test.for([
   ["sql:password='open x=sesame' y=1", "open x=sesame"],
   ["sql://host;password=sesame;readonly", "sesame"],
   ["sql:apiKey=sesame", "sesame"],
+  ["redis:host:6379,password=sesame", "sesame"],
+  ["sql://host?odbc=pwd=sesame;x=1", "sesame"],
+  ["password=sesame host=h", "sesame"],
+  ["sql://host;pwd={ab}}cd};x=1", "ab}}cd"],
   ["sql://app:open%20sesame!@host", "open+sesame%21"],
 ] as const)("the password of %s is masked as %s", ([address, quoted]) => {
   expect(redactMessage(`${quoted} is wrong`, address)).toBe("*** is wrong");
@@ -119,4 +123,12 @@ test("a message loses a secret after the scheme, also where it quotes the redact
   const address = "sql:password=sesame;sslkey=a";
   for (const quoted of [address, redactAddress(address)])
     expect(redactMessage(`${quoted} is down`, address)).toBe("sql:password=*** is down");
+});
+
+test.for([
+  ["sql:password=ab:c@sesame", "sql:***"],
+  ["password=sesame host=h", "password=***"],
+  ["sql:bypass=true;host=h", "sql:bypass=true;host=h"],
+] as const)("a message shows %s as %s", ([address, shown]) => {
+  expect(redactMessage(address, address)).toBe(shown);
 });

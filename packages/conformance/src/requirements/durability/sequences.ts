@@ -171,7 +171,7 @@ async function crashLargeWrites(context: Context): Promise<void> {
  */
 const lanes = 4;
 
-/** Quick mode starts no sequence of several writes after this time, and reports how many it ran. */
+/** A check that may stop early starts no sequence of several writes after this time. */
 const quickModeLimitMs = 1_000;
 
 function crashEverySequence(by: CrashHook, maxWrites: (full: boolean) => number): Check {
