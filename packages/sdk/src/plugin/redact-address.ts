@@ -103,10 +103,20 @@ function upToNextParameter(text: string): readonly string[] {
 
 /** Its secrets, if a value ends at its closing quote, or else at a space or a semicolon. */
 function upToSeparator(text: string): readonly string[] {
-  const parameter = /(?<![\w.-])([\w.-]+)=(?:"([^"]*)"|'([^']*)'|\{([^}]*)\}|([^;\s]*))/g;
-  return [...text.matchAll(parameter)]
-    .filter(([, name = ""]) => secretName.test(name))
-    .map((match) => match.slice(2).join(""));
+  const secrets: string[] = [];
+  const lastBrace = text.lastIndexOf("}");
+  const name = /[\w.-]+=?/g;
+  for (let match = name.exec(text); match !== null; match = name.exec(text)) {
+    if (!match[0].endsWith("=")) continue;
+    const rest = text.slice(name.lastIndex);
+    // Searching for the end of every unclosed brace would take quadratic time.
+    const isUnclosed = rest.startsWith("{") && name.lastIndex > lastBrace;
+    const quoted = isUnclosed ? undefined : /^(?:"[^"]*"|'[^']*'|\{[^}]*\})/.exec(rest)?.[0];
+    const value = quoted ?? /^[^;\s]*/.exec(rest)?.[0] ?? "";
+    if (secretName.test(match[0])) secrets.push(quoted?.slice(1, -1) ?? value);
+    name.lastIndex += value.length;
+  }
+  return secrets;
 }
 
 /** A client may quote a secret decoded, encoded again, or inside a JSON or JavaScript string. */
