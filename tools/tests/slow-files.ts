@@ -15,7 +15,7 @@ const namesByFolder: Readonly<Record<string, readonly string[]>> = {
   "tests/packaging": ["**/*"],
   "tests/platforms": ["**/*"],
   "tests/programs": ["**/*"],
-  "tests/repository": ["**/*"],
+  "tests/repository": ["!(patterns)"],
   "packages/backend-kube/test": ["!(read-object)"],
   "packages/backend-raft/test": ["!(etcd-error|layout|options)", "faults/*"],
   "packages/backend-systemd/test": ["!(pod-spec)"],
