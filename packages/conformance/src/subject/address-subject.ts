@@ -1,6 +1,6 @@
 /** Builds a subject from a store address, using the plugin's `testing` member. */
 
-import { type StoreLocation } from "@engenho/sdk";
+import type { StoreLocation } from "@engenho/sdk";
 import { pluginModules } from "@engenho/sdk/internal";
 import { hasScheme, PluginRegistry, type ResolvedAddress } from "@engenho/sdk/plugins";
 import { CannotRunError } from "./cannot-run-error.ts";

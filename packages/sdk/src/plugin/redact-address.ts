@@ -3,7 +3,7 @@
 const secretName = /pass|pwd|secret|token|key|auth|cred|sig/i;
 
 /** A secret parameter that comes first, or right after the scheme. */
-const leadingSecret = /^[\w+.:-]*(?:\bpass|passwd|password|pwd|secret|token|key)=/i;
+const leadingSecret = /^[\w+.:-]*(?:(?<!by)pass|passphrase|passwd|password|pwd|secret|token|key)=/i;
 
 /** The value of a switch such as `getServerKey=true`. Masking it would garble every message. */
 const switchValue = /^(?:true|false|yes|no|on|off|0|1)$/i;
@@ -27,7 +27,8 @@ interface Split {
 
 /**
  * Returns the address with `***` in place of a user and password, and of parameters whose names
- * suggest a secret. A parameter right after the scheme stays: only {@link redactMessage} masks it.
+ * suggest a secret. A parameter right after the scheme stays: {@link redactMessage} masks it if it
+ * is named as a password, secret, token or key.
  *
  * @example
  * redactAddress("redis://app:hunter2@host/shop?db=2"); // "redis://***@host/shop?db=2"
@@ -47,7 +48,7 @@ export function redactAddress(address: string): string {
  */
 export function redactMessage(message: string, address: string): string {
   const redacted = redactAddress(address);
-  // With an @ in its value, that parameter has been taken for a user and masked in part.
+  // With an @ in its value, a leading secret has been taken for a user and masked in part.
   const shown = leadingSecret.test(address)
     ? redacted.replace(/(?:(?<==)|\*).*/s, "***")
     : redacted;
@@ -84,7 +85,13 @@ function secretsOf(address: string, credentials: string): readonly string[] {
     const rest = splitParameter(part, index)?.secret;
     const hasSecretName = rest !== undefined || leadingSecret.test(part);
     // Dialects disagree on where a value ends, so every reading counts.
-    return [rest ?? "", ...upToNextParameter(part), ...(hasSecretName ? upToSeparator(part) : [])];
+    return [
+      rest ?? "",
+      ...[part, ...part.split(/,(?=\w+=)/)].flatMap((text) =>
+        upToNextParameter(text, hasSecretName),
+      ),
+      ...(hasSecretName ? upToSeparator(part) : []),
+    ];
   });
   const secrets = [password, ...values.filter((value) => !switchValue.test(value))].filter(
     (secret) => secret !== "",
@@ -93,27 +100,37 @@ function secretsOf(address: string, credentials: string): readonly string[] {
   return secrets.flatMap(spellingsOf).toSorted((a, b) => b.length - a.length);
 }
 
-/** The passwords of a connection string, if a value ends only where the next parameter starts. */
-function upToNextParameter(text: string): readonly string[] {
+/**
+ * The passwords of a connection string, if a value ends only where the next parameter starts.
+ *
+ * @param hasSecretName Whether names that only suggest a secret, such as `AccountKey`, count too.
+ */
+function upToNextParameter(text: string, hasSecretName: boolean): readonly string[] {
   return text.split(/[;\s]\s*(?=[\w.-]+=)|;(?=[\w ]+=|$)/).flatMap((parameter) => {
-    const value = /(?:password|passwd|pwd|secret|token)=(.*)/is.exec(parameter)?.[1]?.trim();
-    return value === undefined ? [] : [value.replace(/^["'{](.*)["'}]$/s, "$1")];
+    const password = /(?:password|passwd|pwd|secret|token)=(.*)/is.exec(parameter)?.[1] ?? "";
+    const [head = "", ...tail] = parameter.split("=");
+    const name = head.split(/[^\w.-]/).at(-1) ?? "";
+    const values = hasSecretName && secretName.test(name) ? [password, tail.join("=")] : [password];
+    return values.map((value) => value.trim().replace(/^["'{](.*)["'}]$/s, "$1"));
   });
 }
 
-/** Its secrets, if a value ends at its closing quote, or else at a space or a semicolon. */
+/** The secrets of a connection string, if a value ends at its closing quote, a space or a `;`. */
 function upToSeparator(text: string): readonly string[] {
   const secrets: string[] = [];
   const lastBrace = text.lastIndexOf("}");
   const name = /[\w.-]+=?/g;
   for (let match = name.exec(text); match !== null; match = name.exec(text)) {
     if (!match[0].endsWith("=")) continue;
+    const isSecret = secretName.test(match[0]);
+    // Any other value may be empty, so that the next word is the name of a secret.
+    if (isSecret) name.lastIndex = text.length - text.slice(name.lastIndex).trimStart().length;
     const rest = text.slice(name.lastIndex);
     // Searching for the end of every unclosed brace would take quadratic time.
     const isUnclosed = rest.startsWith("{") && name.lastIndex > lastBrace;
     const quoted = isUnclosed ? undefined : /^(?:"[^"]*"|'[^']*'|\{[^}]*\})/.exec(rest)?.[0];
     const value = quoted ?? /^[^;\s]*/.exec(rest)?.[0] ?? "";
-    if (secretName.test(match[0])) secrets.push(quoted?.slice(1, -1) ?? value);
+    if (isSecret) secrets.push(quoted?.slice(1, -1) ?? value);
     name.lastIndex += value.length;
   }
   return secrets;
