@@ -122,16 +122,15 @@ function upToSeparator(text: string): readonly string[] {
   const name = /[\w.-]+=?/g;
   for (let match = name.exec(text); match !== null; match = name.exec(text)) {
     if (!match[0].endsWith("=")) continue;
-    const isSecret = secretName.test(match[0]);
-    // Any other value may be empty, so that the next word is the name of a secret.
-    if (isSecret) name.lastIndex = text.length - text.slice(name.lastIndex).trimStart().length;
-    const rest = text.slice(name.lastIndex);
+    const rest = text.slice(name.lastIndex).trimStart();
+    const start = text.length - rest.length;
     // Searching for the end of every unclosed brace would take quadratic time.
-    const isUnclosed = rest.startsWith("{") && name.lastIndex > lastBrace;
+    const isUnclosed = rest.startsWith("{") && start > lastBrace;
     const quoted = isUnclosed ? undefined : /^(?:"[^"]*"|'[^']*'|\{[^}]*\})/.exec(rest)?.[0];
     const value = quoted ?? /^[^;\s]*/.exec(rest)?.[0] ?? "";
-    if (isSecret) secrets.push(quoted?.slice(1, -1) ?? value);
-    name.lastIndex += value.length;
+    if (secretName.test(match[0])) secrets.push(quoted?.slice(1, -1) ?? value);
+    // An unquoted word after a space may also be the next parameter, after an empty value.
+    if (quoted !== undefined || start === name.lastIndex) name.lastIndex = start + value.length;
   }
   return secrets;
 }

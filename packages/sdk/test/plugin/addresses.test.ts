@@ -109,6 +109,7 @@ test.for([
   ["redis:host:6379,password=sesame,ssl=true", "sesame"],
   ["sql:db_pass=sesame;host=h", "sesame"],
   ["sql:passphrase=sesame", "sesame"],
+  ["sql://host;token= password=sesame;readonly", "sesame"],
   ["az:AccountName=a;AccountKey= sesame;x=1", "sesame"],
   ["sql://host;Password= sesame;readonly", "sesame"],
   ["sql:password= 'open x=sesame'", "open x=sesame"],
