@@ -369,7 +369,8 @@ describe.skipIf(server === undefined || controllers === undefined)(
         .poll(() => admin.names(`${shop}/configmaps`), patiently)
         .not.toContain("collected");
       expect(await admin.names(`${shop}/configmaps`)).toContain("kept");
-      expect(await admin.names(`${shop}/secrets`)).toContain("kept");
+      // A list gets 429 until kube-apiserver has rebuilt this kind's cache. A get reads the store.
+      expect((await admin.send("GET", `${shop}/secrets/kept`)).code).toBe(200);
     });
 
     test("leaves ordinary manifests in the right parts, which the simulated API serves", async () => {
