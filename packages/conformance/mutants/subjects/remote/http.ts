@@ -28,10 +28,12 @@ export function connectOverHttp({ host, port }: TcpEndpoint): Connection {
   const agent = new Agent({ keepAlive: true });
   pending.closed.signal.addEventListener("abort", () => agent.destroy());
   const exchange = async (request: Request): Promise<void> => {
+    // Object stores list and read with GET.
+    const method = request.name === "range" ? "GET" : "POST";
+    const bytes = serialize(request);
+    const headers = { "content-length": bytes.length };
     const response = await new Promise<IncomingMessage>((resolve, reject) => {
-      send({ host, port, agent, method: "POST" }, resolve)
-        .on("error", reject)
-        .end(serialize(request));
+      send({ host, port, agent, method, headers }, resolve).on("error", reject).end(bytes);
     });
     const body = await buffer(response);
     if (response.statusCode === 200) pending.resolve(deserialize(body) as Reply);

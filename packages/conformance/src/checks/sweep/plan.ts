@@ -87,7 +87,7 @@ export function planErrorReplies(options: PlanOptions): Trial[] {
     ? [refused]
     : [refused, { ...refused, direction: "reply" }];
   const most = Math.max(mostMessages[extent], leastErrorReplies);
-  return faults.flatMap((fault) =>
+  const byNumber = faults.flatMap((fault) =>
     someMessages(messages[fault.direction], most, random).map((message) => ({
       ...fault,
       call,
@@ -95,6 +95,10 @@ export function planErrorReplies(options: PlanOptions): Trial[] {
       message,
     })),
   );
+  if (receivesData(call)) return byNumber;
+  // Polls shift the numbers from one trial to the next, so those trials can all miss the write.
+  const byMethod = faults.map((fault) => ({ ...fault, skipsReads: true, call, size, message: 0 }));
+  return [...byNumber, ...byMethod];
 }
 
 /** Up to `most` of the numbers below `count`, in ascending order. */

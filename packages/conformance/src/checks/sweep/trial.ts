@@ -259,7 +259,8 @@ function describeFault(trial: Trial, hasRelay: boolean): string {
   if (ending === "error reply") {
     const fate =
       direction === "request" ? "without forwarding it" : "after the server had answered it";
-    return `the relay answered HTTP request ${message + 1} with 503, ${fate}`;
+    const counting = trial.skipsReads === true ? " (not counting GET and HEAD)" : "";
+    return `the relay answered HTTP request ${message + 1}${counting} with 503, ${fate}`;
   }
   const arrival = `${arrivals[arrives]} of ${direction} ${message + 1} arrived`;
   if (meanwhile === "outage") return `${arrival} before a short outage`;

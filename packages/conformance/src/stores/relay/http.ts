@@ -17,9 +17,9 @@ export function startsHttpMessage(direction: Direction, bytes: Uint8Array): bool
   return firstLines[direction].test(start);
 }
 
-/** Whether the reply to the request that starts with these bytes must not have a body. */
-export function isHeadRequest(bytes: Uint8Array): boolean {
-  return String.fromCodePoint(...bytes.subarray(0, 5)) === "HEAD ";
+/** The method of the request that starts with these bytes. */
+export function methodOf(bytes: Uint8Array): string {
+  return String.fromCodePoint(...bytes.subarray(0, bytes.indexOf(0x20)));
 }
 
 /** The body is valid JSON, so that a client which ignores the status does not fail by luck. */
