@@ -5,6 +5,7 @@ import { cp, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, inject, onTestFinished, test } from "vitest";
+import { unpackTypes } from "../../tools/release/packed-types.ts";
 import { runCommand } from "../run-command.ts";
 import { releaseDirectory, releaseNames } from "./released-project.ts";
 
@@ -16,7 +17,7 @@ test.each(releaseNames)("entry points have the types of the %s release", async (
   const directory = await mkdtemp(join(tmpdir(), "engenho-released-types-"));
   onTestFinished(() => rm(directory, { recursive: true }));
   const then = join(directory, "then/node_modules/@engenho");
-  await cp(join(releaseDirectory(name), "types/@engenho"), then, { recursive: true });
+  unpackTypes(releaseDirectory(name), join(directory, "then/node_modules"));
   for (const packed of inject("packedPackages")) {
     const target = join(directory, "now/node_modules", packed.name);
     const filter = (path: string): boolean => !/\.(js|map)$|\/src$/.test(path);

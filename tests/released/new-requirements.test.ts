@@ -12,8 +12,12 @@ test("upgrading.md lists exactly the MUSTs that are new since the newest recordi
   const release = newestRelease(repository);
   assert(release);
   const page = readFileSync(join(repository, "docs/upgrading.md"), "utf8");
-  const rows = page.matchAll(/^\| ([A-Z]+-\d+) +\|[^|]*?\b([\da-f]{8})\b/gm);
-  const listed = [...rows].filter(([, , commit = ""]) => release.commit.startsWith(commit));
+  const rows = page.matchAll(/^\| ([A-Z]+-\d+) +\| (\d+\.\d+\.\d+) /gm);
+  const { version } = release;
+  assert(version);
+  const listed = [...rows].filter(
+    ([, , addedIn = ""]) => addedIn.localeCompare(version, "en", { numeric: true }) > 0,
+  );
   const added = requirements.filter(
     ({ id, level }) => level === "MUST" && release.requirements[id] !== "MUST",
   );

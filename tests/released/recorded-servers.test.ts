@@ -1,6 +1,7 @@
 /** The current code opens the tables that each numbered release has written to a server. */
 
 import { execFileSync } from "node:child_process";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { openStore } from "@engenho/cli";
 import { createEtcdFace } from "@engenho/etcd-face";
@@ -45,3 +46,34 @@ describe.for(numberedRecordings(repository))("the release $name", ({ directory }
     expect(await client.put("/bootstrap/new", "value")).toBeGreaterThan(keys.at(-1).revision);
   });
 });
+
+const withPostgresTemplate = numberedRecordings(repository).filter(({ directory }) =>
+  existsSync(join(directory, "programs/postgres")),
+);
+
+test.skipIf(!postgresServer).for(withPostgresTemplate)(
+  "the PostgreSQL template of the release $name shares its tables with today's",
+  async ({ directory }) => {
+    const { dump, snapshot } = readData(directory, "postgres-template");
+    assert(postgresServer);
+    await using database = await startPostgres(postgresServer);
+    const args = ["-qX", "-v", "ON_ERROR_STOP=1", database.address];
+    execFileSync(database.psql, args, { input: dump });
+    const open = (template: string) =>
+      openStore(database.address.replace(/^\w+/, "my-backend"), {
+        backends: [`my-backend=${template}/plugin.ts`],
+        create: false,
+      });
+    const released = join(directory, "programs/postgres");
+    const current = join(repository, "packages/conformance/templates/postgres/src");
+    for (const [writer, reader] of [
+      [released, current],
+      [current, released],
+    ] as const) {
+      await using other = await open(reader);
+      await expectWholeAndWritable(() => open(writer), snapshot);
+      expect((await other.list("Secret", "shop", "json")).items).toHaveLength(1);
+      await other.restore(Buffer.from(snapshot, "base64"));
+    }
+  },
+);

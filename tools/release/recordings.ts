@@ -6,6 +6,8 @@ import { runOrThrow } from "../workspace/run-or-throw.ts";
 
 /** The content of a recording's `release.json`. */
 export interface Release {
+  /** The oldest recording has none, and is one of several builds of 0.1.0. */
+  readonly version?: string;
   readonly commit: string;
   /** Git's id of the `packages` folder. Unlike the commit, it survives a rebase. */
   readonly packagesTree: string;
@@ -35,7 +37,15 @@ export function numberedRecordings(repository: string): readonly Recording[] {
 
 export function newestRelease(repository: string): Release | undefined {
   const newest = numberedRecordings(repository).at(-1);
-  return newest && JSON.parse(readFileSync(join(newest.directory, "release.json"), "utf8"));
+  return newest && releaseOf(newest);
+}
+
+export function recordingOfVersion(repository: string, version: string): Recording | undefined {
+  return numberedRecordings(repository).find((one) => releaseOf(one).version === version);
+}
+
+function releaseOf({ directory }: Recording): Release {
+  return JSON.parse(readFileSync(join(directory, "release.json"), "utf8"));
 }
 
 export async function packagesTreeOf(repository: string): Promise<string> {

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { recordFileStores } from "./file-stores.ts";
-import { recordPostgres, recordSqlTables } from "./server-stores.ts";
+import { recordPostgres, recordPostgresTemplate, recordSqlTables } from "./server-stores.ts";
 
 /** The recording must already have its programs, which write some of the stores. */
 export async function recordData(recording: string): Promise<void> {
@@ -22,5 +22,6 @@ export async function recordData(recording: string): Promise<void> {
     rmSync(scratch, { recursive: true });
   }
   save("sql", await recordSqlTables(programs));
+  save("postgres-template", await recordPostgresTemplate(programs));
   save("postgres", await recordPostgres());
 }

@@ -2,8 +2,15 @@
 
 import { cpSync, globSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { readManifest } from "../../workspace/published-packages.ts";
 import { runOrThrow } from "../../workspace/run-or-throw.ts";
-import { allRecordings, newestRelease, packagesTreeOf, type Release } from "../recordings.ts";
+import {
+  allRecordings,
+  newestRelease,
+  packagesTreeOf,
+  recordingOfVersion,
+  type Release,
+} from "../recordings.ts";
 import { recordCommands, requirementLevels } from "./commands.ts";
 import { recordData } from "./data.ts";
 import { recordTypes } from "./types.ts";
@@ -14,12 +21,19 @@ const git = async (...args: readonly string[]): Promise<string> =>
 
 const commit = await git("rev-parse", "HEAD");
 const packagesTree = await packagesTreeOf(repository);
+const { version } = readManifest(join(repository, "packages/sdk"));
+const sameVersion = recordingOfVersion(repository, version);
 
 if ((await git("status", "--porcelain", "--", "packages")) !== "") {
   console.error("packages/ has changes that are not committed: commit them, and record again");
   process.exitCode = 1;
 } else if (newestRelease(repository)?.packagesTree === packagesTree) {
   console.log("These packages are already recorded.");
+} else if (sameVersion !== undefined) {
+  console.error(
+    `tests/released/${sameVersion.name} has other packages of version ${version}: add a changeset, run changeset version, commit, and record again`,
+  );
+  process.exitCode = 1;
 } else {
   const number = `${allRecordings(repository).length + 1}`.padStart(3, "0");
   const name = `${number}-${commit.slice(0, 8)}`;
@@ -35,7 +49,7 @@ async function record(name: string): Promise<void> {
     recordTemplates(join(directory, "programs"));
     await recordData(directory);
     const requirements = await requirementLevels(repository);
-    const release: Release = { commit, packagesTree, requirements };
+    const release: Release = { version, commit, packagesTree, requirements };
     writeJson(join(directory, "release.json"), release);
     // This comes last, because it marks the folder as a recording.
     writeJson(join(directory, "commands.json"), await recordCommands(repository));

@@ -7,6 +7,7 @@ import {
   findServer,
   type Mysql,
   mysql,
+  type Postgres,
   postgres,
   startMysql,
   startPostgres,
@@ -38,6 +39,15 @@ export async function recordSqlTables(programs: string): Promise<RecordedDatabas
   return { dump: await dumpOf(database), snapshot: await snapshotOf(store) };
 }
 
+/** The same tables, as the PostgreSQL template writes them. */
+export async function recordPostgresTemplate(programs: string): Promise<RecordedDatabase> {
+  await using database = await startPostgres(await findServer(postgres));
+  const backends = [`my-backend=${join(programs, "postgres/plugin.ts")}`];
+  await using store = await openStore(database.address.replace(/^\w+/, "my-backend"), { backends });
+  await fill(store);
+  return { dump: await pgDump(database), snapshot: await snapshotOf(store) };
+}
+
 /** A store of the PostgreSQL backend that an etcd face has served. */
 export async function recordPostgres(): Promise<
   RecordedDatabase & { readonly keys: readonly RecordedKey[] }
@@ -58,9 +68,11 @@ export async function recordPostgres(): Promise<
     for (const [key, value] of Object.entries(values))
       keys.push({ key, value, revision: await client.put(key, value) });
   }
-  const pgDump = join(dirname(database.psql), "pg_dump");
-  const dump = await runOrThrow(pgDump, [database.address], ".");
-  return { dump, keys, snapshot: await snapshotOf(store) };
+  return { dump: await pgDump(database), keys, snapshot: await snapshotOf(store) };
+}
+
+function pgDump({ psql, address }: Postgres): Promise<string> {
+  return runOrThrow(join(dirname(psql), "pg_dump"), [address], ".");
 }
 
 /** The testbed has the server without its client programs. */

@@ -1,9 +1,10 @@
 /** Records the declarations and the exported names of every public entry point. */
 
-import { cpSync, mkdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import ts from "typescript";
 import { type PublishedPackage, publishedPackages } from "../../workspace/published-packages.ts";
+import { packTypes } from "../packed-types.ts";
 
 interface EntryPoint {
   /** As users import it. */
@@ -11,9 +12,9 @@ interface EntryPoint {
   readonly declarations: string;
 }
 
-/** Writes `types`, and in `exports` a program that names every export of each entry point. */
+/** Writes the types, and in `exports` a program that names every export of each entry point. */
 export function recordTypes(repository: string, recording: string, name: string): void {
-  const types = join(recording, "types");
+  const types = new Map<string, string>();
   const packages = publishedPackages(repository);
   // TypeScript treats packages of equal name and version as one, so this version is never released.
   const entryPoints = packages.flatMap((one) => recordManifest(one, types, `0.0.0-r${name}`));
@@ -30,14 +31,16 @@ export function recordTypes(repository: string, recording: string, name: string)
   for (const { fileName } of program.getSourceFiles()) {
     for (const { directory, manifest } of packages) {
       const path = relative(join(directory, "dist"), fileName);
-      if (!path.startsWith("..")) cpSync(fileName, join(types, manifest.name, path));
+      if (!path.startsWith(".."))
+        types.set(join(manifest.name, path), readFileSync(fileName, "utf8"));
     }
   }
+  packTypes(recording, types);
 }
 
 function recordManifest(
   { directory, manifest }: PublishedPackage,
-  types: string,
+  types: Map<string, string>,
   version: string,
 ): readonly EntryPoint[] {
   const { name } = manifest;
@@ -53,9 +56,8 @@ function recordManifest(
       declarations: join(directory, declarations),
     });
   }
-  mkdirSync(join(types, name), { recursive: true });
   const text = JSON.stringify({ name, version, type: "module", exports }, null, 2);
-  writeFileSync(join(types, name, "package.json"), `${text}\n`);
+  types.set(join(name, "package.json"), `${text}\n`);
   return entryPoints;
 }
 

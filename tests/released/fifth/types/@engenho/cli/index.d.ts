@@ -1,5 +1,0 @@
-/** Opens stores by their addresses, as the `engenho` command does. */
-export type { OpenOptions } from "./stores/open-options.ts";
-export { openStore } from "./stores/open-store.ts";
-export type { PluginSources } from "./stores/plugins.ts";
-//# sourceMappingURL=index.d.ts.map

@@ -1,5 +1,0 @@
-/** Traces backend calls through Node's diagnostics channels. Requires Node. */
-export { backendChannels, followVerbs, followWatches, type VerbListeners, type WatchChannel, watchChannels, type WatchListeners, } from "./channels.ts";
-export { traceBackend } from "./trace-backend.ts";
-export type { TracedError, TracedVerb, VerbContext, WatchEndMessage, WatchEventMessage, } from "./messages.ts";
-//# sourceMappingURL=index.d.ts.map

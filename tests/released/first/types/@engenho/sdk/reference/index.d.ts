@@ -1,6 +1,0 @@
-/** References: their checks, order, keys and appearance. */
-export * from "./check-reference.ts";
-export * from "./compare-references.ts";
-export * from "./format-reference.ts";
-export * from "./reference-key.ts";
-//# sourceMappingURL=index.d.ts.map

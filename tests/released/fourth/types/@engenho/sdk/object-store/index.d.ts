@@ -1,5 +1,0 @@
-/** A shared store on any system that can create an object only if its key is free, such as S3. */
-export { createObjectStoreBackend, type ObjectStoreOptions, } from "./create-object-store-backend.ts";
-export type { KeyPage, ObjectStore } from "./object-store.ts";
-export { objectStoreTesting } from "./testing.ts";
-//# sourceMappingURL=index.d.ts.map

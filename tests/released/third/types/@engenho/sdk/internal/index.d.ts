@@ -1,8 +1,0 @@
-/** Helpers that the `@engenho` packages share. This subpath is unstable: any release may change it, so do not import it. */
-export { readYamlAsTyped } from "../adapters/yaml/read-as-typed.ts";
-export { namespacedKinds } from "../backend/namespaced-kinds.ts";
-export { readFileOfVariable } from "./read-file-of-variable.ts";
-export { UsageError } from "./usage-error.ts";
-export { visible } from "./visible.ts";
-export { withoutUndefined } from "./without-undefined.ts";
-//# sourceMappingURL=index.d.ts.map
