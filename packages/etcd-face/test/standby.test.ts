@@ -2,6 +2,8 @@
  * The rules of a standby. A face whose clock stands still writes no heartbeats, as if it had died.
  */
 
+import { once } from "node:events";
+import { connect, constants } from "node:http2";
 import { get } from "node:https";
 import { BackendError, type StoreBackend } from "@engenho/sdk";
 import {
@@ -12,7 +14,7 @@ import {
   serverForTests,
   startEtcd,
 } from "@engenho/testbed";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { createEtcdFace, type EtcdFaceOptions } from "../src/index.ts";
 import { newIdentity } from "./certificates.ts";
 import { newStore } from "./shared-stores.ts";
@@ -117,6 +119,22 @@ describe.skipIf(server === undefined)("a standby", () => {
     await clock.move(500);
     expect(await face.whenActive).toBe(true);
     expect(await held).toMatchObject({ modRevision: revision });
+  });
+
+  test("sends a held client on with GOAWAY, after which gRPC does not back off", async () => {
+    const open = newStore(cluster);
+    const active = await stepped(await open());
+    const standby = await standBy(await open());
+    const held = connect(standby.face.url).on("error", () => {});
+    onTestFinished(() => held.destroy());
+    const received: unknown[] = [];
+    held.on("remoteSettings", () => received.push("settings"));
+    held.on("goaway", (code, lastStream) => received.push({ code, lastStream }));
+    await once(held, "connect");
+    expect((await fetch(`${standby.face.url}/readyz`)).status).toBe(503);
+    await untilForwarding(standby, active);
+    await expect.poll(() => held.destroyed).toBe(true);
+    expect(received).toEqual(["settings", { code: constants.NGHTTP2_NO_ERROR, lastStream: 0 }]);
   });
 
   test("waits while there are heartbeats, even during a long load, and closes without a trace", async () => {
