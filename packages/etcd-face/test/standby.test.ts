@@ -17,7 +17,7 @@ import {
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { createEtcdFace, type EtcdFaceOptions } from "../src/index.ts";
 import { newIdentity } from "./certificates.ts";
-import { newStore } from "./shared-stores.ts";
+import { newStore, relayTo } from "./shared-stores.ts";
 import {
   advanceUntil,
   connectTo,
@@ -66,11 +66,24 @@ function afterReads(face: Stepped, count: number): Promise<void> {
   return advanceUntil(face.clock, () => face.reads() >= wanted);
 }
 
-/** Lets the standby see a heartbeat of the active face, which it already knows of. */
-async function untilForwarding(standby: Stepped, active: Stepped): Promise<void> {
+/** Unlike {@link afterReads}, it waits until the standby has acted on each read. */
+async function finishReads({ clock }: Stepped, count: number): Promise<void> {
+  for (let read = 0; read < count; read++) {
+    await clock.due(500);
+    await clock.move(500);
+  }
+  await clock.due(500);
+}
+
+async function beat(active: Stepped): Promise<void> {
   const before = active.writes();
   await active.clock.move(1_000);
   await expect.poll(() => active.writes()).toBeGreaterThan(before);
+}
+
+/** Lets the standby see a heartbeat of the active face, which it already knows of. */
+async function untilForwarding(standby: Stepped, active: Stepped): Promise<void> {
+  await beat(active);
   await advanceUntil(standby.clock, () => standby.hasLogged(`connections to ${active.face.url}`));
 }
 
@@ -170,6 +183,47 @@ describe.skipIf(server === undefined)("a standby", () => {
       expect(await connectTo(loser.face.url).text("a")).toBe("1");
     }
     await expect(dead.client.get("a")).rejects.toBeInstanceOf(Error);
+  });
+
+  /** The standby has reached the active face through a proxy, whose port is now closed. */
+  async function behindClosedPort(): Promise<{ active: Stepped; standby: Stepped }> {
+    const open = newStore(cluster);
+    const [port = 0] = await freePorts(1);
+    const proxy = await relayTo(`http://127.0.0.1:${port}`, 2);
+    const advertiseUrl = `http://127.0.0.1:${proxy.port}`;
+    const active = await stepped(await open(), { port, advertiseUrl });
+    const standby = await standBy(await open());
+    await untilForwarding(standby, active);
+    await connectTo(standby.face.url).put("a", "1");
+    await proxy.close();
+    return { active, standby };
+  }
+
+  test("takes over after three unchanged reads if the active face's port has closed", async () => {
+    const { standby } = await behindClosedPort();
+    await finishReads(standby, 2);
+    expect(standby.writes()).toBe(0);
+    await standby.clock.move(500);
+    await expect.poll(() => standby.hasLogged("taken over")).toBe(true);
+  });
+
+  test("leaves a face alone whose port has closed, but whose heartbeats are on time", async () => {
+    const { active, standby } = await behindClosedPort();
+    for (let round = 0; round < 6; round++) {
+      await beat(active);
+      await finishReads(standby, 3);
+      expect(standby.writes()).toBe(0);
+    }
+  });
+
+  test("waits the full time for a face that it has never reached", async () => {
+    const open = newStore(cluster);
+    const [port] = await freePorts(1);
+    const active = await stepped(await open(), { advertiseUrl: `http://127.0.0.1:${port}` });
+    const standby = await standBy(await open());
+    await untilForwarding(standby, active);
+    await finishReads(standby, 7);
+    expect(standby.writes()).toBe(0);
   });
 
   test("on a copy of a store does not forward to the original's face", async () => {
