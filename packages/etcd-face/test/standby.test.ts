@@ -14,7 +14,7 @@ import {
   serverForTests,
   startEtcd,
 } from "@engenho/testbed";
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { createEtcdFace, type EtcdFaceOptions } from "../src/index.ts";
 import { newIdentity } from "./certificates.ts";
 import { newStore, relayTo } from "./shared-stores.ts";
@@ -34,6 +34,8 @@ interface Stepped extends Served {
   readonly clock: ManualClock;
   /** How often the face has begun to read the state record. */
   reads(): number;
+  /** How often it has begun to wait for a standby's next read. */
+  pauses(): number;
   /** How many of its writes have finished. */
   writes(): number;
   hasLogged(text: string): boolean;
@@ -41,6 +43,8 @@ interface Stepped extends Served {
 
 async function stepped(store: StoreBackend, options: EtcdFaceOptions = {}): Promise<Stepped> {
   const clock = new ManualClock();
+  const timers = vi.spyOn(clock, "setTimeout");
+  const pauses = (): number => timers.mock.calls.filter(([, ms]) => ms === 500).length;
   let reads = 0;
   let writes = 0;
   const counting = overriding(store, {
@@ -52,7 +56,7 @@ async function stepped(store: StoreBackend, options: EtcdFaceOptions = {}): Prom
   });
   const served = await serve(counting, options, { clock });
   const hasLogged = (text: string): boolean => served.lines.some((line) => line.includes(text));
-  return { ...served, clock, reads: () => reads, writes: () => writes, hasLogged };
+  return { ...served, clock, pauses, reads: () => reads, writes: () => writes, hasLogged };
 }
 
 async function standBy(store: StoreBackend, options: EtcdFaceOptions = {}): Promise<Stepped> {
@@ -67,12 +71,12 @@ function afterReads(face: Stepped, count: number): Promise<void> {
 }
 
 /** Unlike {@link afterReads}, it waits until the standby has acted on each read. */
-async function finishReads({ clock }: Stepped, count: number): Promise<void> {
+async function finishReads(standby: Stepped, count: number): Promise<void> {
+  const isDone = (): boolean => standby.pauses() === standby.reads() || standby.writes() > 0;
   for (let read = 0; read < count; read++) {
-    await clock.due(500);
-    await clock.move(500);
+    await standby.clock.move(500);
+    await expect.poll(isDone, { interval: 5 }).toBe(true);
   }
-  await clock.due(500);
 }
 
 async function beat(active: Stepped): Promise<void> {
@@ -209,11 +213,15 @@ describe.skipIf(server === undefined)("a standby", () => {
 
   test("leaves a face alone whose port has closed, but whose heartbeats are on time", async () => {
     const { active, standby } = await behindClosedPort();
+    const warned: boolean[] = [];
     for (let round = 0; round < 6; round++) {
       await beat(active);
       await finishReads(standby, 3);
       expect(standby.writes()).toBe(0);
+      warned.push(standby.hasLogged("cannot be reached"));
     }
+    // At first it may be a face that is stopping.
+    expect([warned[3], warned[5]]).toEqual([false, true]);
   });
 
   test("waits the full time for a face that it has never reached", async () => {

@@ -14,7 +14,9 @@ export interface FaceContext extends EngineOptions {
   readonly monitor: Monitor;
   readonly roles: Roles;
   readonly url: string;
-  /** Aborted when the face begins to close. */
+  /** Sets the first step of `close`, while clients are connected. A failed face skips it. */
+  readonly onDrain: (step: () => Promise<void>) => void;
+  /** Aborted after that step. */
   readonly closing: AbortSignal;
   /** Adds a step to the face's `close`. The steps run in reverse order, once no client is left. */
   readonly onClose: (step: () => unknown) => void;

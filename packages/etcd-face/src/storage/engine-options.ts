@@ -14,6 +14,8 @@ export interface Tuning {
   readonly maxTransitBytes: number;
   /** The memory for requests that wait for the store, beyond which new ones are refused. */
   readonly maxWaitingBytes: number;
+  /** How long a stopping face waits for calls in flight, and again for its clients to hang up. */
+  readonly drainMs: number;
 }
 
 export const defaultTuning: Tuning = {
@@ -24,6 +26,7 @@ export const defaultTuning: Tuning = {
   maxTransitBytes: 128 * 2 ** 20,
   // kube-apiserver runs up to 600 requests at once, and a full Secret takes 1.4 MiB.
   maxWaitingBytes: 2 ** 30,
+  drainMs: 1_000,
 };
 
 export interface EngineOptions extends Tuning {
