@@ -195,6 +195,7 @@ const namesByFolder: Readonly<Record<string, readonly string[]>> = {
     "failover",
     "faults",
     "generated-requests",
+    "handover-model",
     "load",
     "postgres",
     "restarts",

@@ -4,7 +4,7 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import {
-  type BackendError,
+  BackendError,
   createBackend,
   createInMemoryBackend,
   referenceKey,
@@ -70,6 +70,29 @@ export function overriding(store: StoreBackend, members: Partial<StoreBackend>):
       return typeof member === "function" ? member.bind(target) : member;
     },
   });
+}
+
+/** Like {@link serve}. After `kill`, neither the store nor `client` hears from the face again. */
+export async function serveUntilKilled(
+  store: StoreBackend,
+  tuning: Partial<Tuning> = {},
+): Promise<Served & { kill(): Promise<void> }> {
+  let isKilled = false;
+  const mortal = overriding(store, {
+    async apply(format, body, options) {
+      if (isKilled) throw new BackendError("closed", "the process was killed");
+      return store.apply(format, body, options);
+    },
+  });
+  const served = await serve(mortal, {}, tuning);
+  return {
+    ...served,
+    kill() {
+      isKilled = true;
+      served.client[Symbol.dispose]();
+      return served.face.close();
+    },
+  };
 }
 
 /** Moves the clock in small steps, with time for real I/O in between. */

@@ -1,6 +1,7 @@
 /** etcd's methods, independent of the transport. */
 
 import type { Draft } from "@engenho/sdk/internal";
+import type { Bridge } from "../keyspace/handover.ts";
 import { RangeIndex } from "../keyspace/range-index.ts";
 import type { Engine } from "../storage/engine.ts";
 import type { OutsideWrites } from "../storage/outside-writes.ts";
@@ -43,6 +44,7 @@ export class Service {
   readonly unary: Map<string, UnaryHandler> = new Map();
   readonly #engine: Engine;
   readonly #outside: OutsideWrites;
+  readonly #bridge: Bridge;
   readonly #maxHistoryBytes: number;
   readonly #calls = new Set<WatchCall>();
   readonly #watchers = new RangeIndex<Watcher>();
@@ -51,9 +53,16 @@ export class Service {
   #requestedCompaction = -1;
   #isDeliveryDue = false;
 
-  constructor(engine: Engine, outside: OutsideWrites, url: string, maxHistoryBytes: number) {
+  constructor(
+    engine: Engine,
+    outside: OutsideWrites,
+    bridge: Bridge,
+    url: string,
+    maxHistoryBytes: number,
+  ) {
     this.#engine = engine;
     this.#outside = outside;
+    this.#bridge = bridge;
     this.#maxHistoryBytes = maxHistoryBytes;
     engine.onPublish = (change) => this.#deliverSoon(change);
     const { keyspace, quota } = engine;
@@ -109,7 +118,7 @@ export class Service {
 
   /** Starts a Watch call. Pass it to {@link endWatch} when its stream closes. */
   startWatch(transport: WatchTransport): WatchCall {
-    const call = new WatchCall(this.#engine.keyspace, transport, this.#watchers);
+    const call = new WatchCall(this.#engine.keyspace, this.#bridge, transport, this.#watchers);
     this.#calls.add(call);
     return call;
   }
@@ -130,6 +139,8 @@ export class Service {
   ): void {
     this.unary.set(path, async (bytes) => {
       if (this.#engine.hasLostWrites) await this.#outside.catchUp();
+      // A restored handover must not outlive a write. On a shared store it stops this face.
+      if (this.#outside.wasReset && !this.#engine.isShared) await this.#engine.repairState();
       return replyOf(response, await answer(decodeRequest(request, bytes)));
     });
   }

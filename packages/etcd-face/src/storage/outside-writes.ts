@@ -52,6 +52,11 @@ export class OutsideWrites {
     this.#firstCursors = new Map(store.capabilities.resume ? engine.loadedAt : []);
   }
 
+  /** Whether a restore may have replaced the state record since the last {@link catchUp}. */
+  get wasReset(): boolean {
+    return this.#wasReset;
+  }
+
   /** Opens the watches that have failed or whose kind is new, and ends those of empty kinds. */
   async watch(): Promise<void> {
     this.#follow(etcdRecordKinds.state);
