@@ -3,12 +3,13 @@ import { mkdtemp, readdir, realpath, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import * as fc from "fast-check";
-import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { deriveSeed } from "../src/run/derive-seed.ts";
 import { runSuite } from "../src/run/run-suite.ts";
 import type { RunEvent } from "../src/run/run-subject.ts";
 import type { StoreContext } from "../src/subject/subject.ts";
 import { fakeBackend, fakeSubject, runAll, runOne, requirement } from "./support/fake-backend.ts";
+import { hang, timeoutMs, useManualTimeouts } from "./support/manual-timeouts.ts";
 
 describe("isolation", () => {
   test("every requirement gets an empty directory of its own, gone when it ends", async () => {
@@ -86,16 +87,18 @@ describe("isolation", () => {
 });
 
 describe("limits", () => {
+  beforeEach(useManualTimeouts);
+
   test("a check that never settles times out, and its backend is closed", async () => {
     let closes = 0;
     const report = await runOne(
-      () => new Promise(() => {}),
+      hang,
       fakeSubject({ open: async () => fakeBackend({ close: async () => void closes++ }) }),
-      { timeoutMs: 30 },
+      { timeoutMs },
     );
     expect(report).toMatchObject({
       status: "failed",
-      message: "timed out after 30 ms without progress",
+      message: "timed out after 30 s without progress",
     });
     expect(closes).toBe(2);
   });
@@ -103,9 +106,9 @@ describe("limits", () => {
   test("a close that never settles is a failure", async () => {
     let opened = 0;
     const open = async () =>
-      fakeBackend({ close: () => (opened++ === 0 ? Promise.resolve() : new Promise(() => {})) });
-    const report = await runOne(() => {}, fakeSubject({ open }), { timeoutMs: 30 });
-    expect(report.message).toBe("close() did not settle within 30 ms");
+      fakeBackend({ close: () => (opened++ === 0 ? Promise.resolve() : hang()) });
+    const report = await runOne(() => {}, fakeSubject({ open }), { timeoutMs });
+    expect(report.message).toBe("close() did not settle within 30 s");
   });
 
   test("a close that rejects is a failure", async () => {
@@ -120,15 +123,15 @@ describe("limits", () => {
     let opened = 0;
     const open = async () => {
       if (opened++ < 2) return fakeBackend();
-      await late;
+      await Promise.race([late, hang()]);
       return fakeBackend({ close: async () => noteClose() });
     };
     const report = await runOne(
       async (context) => void (await context.openAnother()),
       fakeSubject({ open }),
-      { timeoutMs: 30 },
+      { timeoutMs },
     );
-    expect(report.message).toBe("timed out after 30 ms without progress");
+    expect(report.message).toBe("timed out after 30 s without progress");
     openLate();
     await closed;
   });
@@ -146,7 +149,7 @@ describe("limits", () => {
     const directories: string[] = [];
     const report = await runOne(
       async (context) => {
-        await over;
+        await Promise.race([over, hang()]);
         noteLate(await context.openAnother().catch((error: unknown) => error));
       },
       fakeSubject({
@@ -155,9 +158,9 @@ describe("limits", () => {
           return fakeBackend();
         },
       }),
-      { timeoutMs: 200 },
+      { timeoutMs },
     );
-    expect(report.message).toBe("timed out after 200 ms without progress");
+    expect(report.message).toBe("timed out after 30 s without progress");
     end();
     expect(await late).toMatchObject({ message: expect.stringMatching(/has ended/) });
     const real = await realpath(place);
@@ -280,11 +283,7 @@ describe("what cannot run", () => {
       { open: () => Promise.resolve(undefined as never) },
       "fake: the subject returned an object that is not a StoreBackend: it has no apply() or close()",
     ],
-    [
-      "open never settles",
-      { open: () => new Promise<never>(() => {}) },
-      "fake: open() did not settle within 30 ms",
-    ],
+    ["open never settles", { open: hang }, "fake: open() did not settle within 30 s"],
     [
       "capabilities are misshapen",
       {
@@ -304,7 +303,8 @@ describe("what cannot run", () => {
       expect.stringContaining("capabilities.durabilty is not a known capability"),
     ],
   ])("%s", async (_, parts, message) => {
-    const options = { timeoutMs: 30, measureSlowness: () => undefined };
+    useManualTimeouts();
+    const options = { timeoutMs, measureSlowness: () => undefined };
     await expect(runSuite([fakeSubject(parts)], list, options)).rejects.toMatchObject({
       name: "CannotRunError",
       message,

@@ -63,6 +63,7 @@ describe("leaks", () => {
   });
 
   test.concurrent.each(["interval", "renewed"])("a %s timer that ends is no leak", async (kind) => {
+    // The suite counts its own timers of the same length, so the machine's speed plays no part.
     let ticks = 30;
     const renew = (): void => void (--ticks > 0 && setTimeout(renew, 50));
     const report = await runOne(() => {

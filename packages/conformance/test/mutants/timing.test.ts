@@ -1,9 +1,13 @@
 /** A mutant's result does not depend on the machine's speed, and its waits are bounded. */
 
-import { setImmediate as nextTurn, setTimeout as sleep } from "node:timers/promises";
+import { setImmediate as nextTurn } from "node:timers/promises";
+import { BackendError, wrapBackend } from "@engenho/sdk";
 import { expect, onTestFinished, test } from "vitest";
 import { judgeMutant, type Mutant, mutants } from "../../mutants/index.ts";
-import { requirements, runSuite } from "../../src/index.ts";
+import { requirements, runSuite, wrapSubject } from "../../src/index.ts";
+import { currentScope } from "../../src/stores/leaks/requirement-scope.ts";
+import { durableMemory } from "../support/durable-memory.ts";
+import { runOne } from "../support/fake-backend.ts";
 
 function mutantNamed(id: string): Mutant {
   const mutant = mutants.find((each) => each.id === id);
@@ -12,8 +16,8 @@ function mutantNamed(id: string): Mutant {
 }
 
 /** Stands in for another check that computes, or for a process that waits for a core. */
-function blockProcess(milliseconds = 120): void {
-  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, milliseconds);
+function blockProcess(): void {
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 120);
 }
 
 async function faultsOf(mutant: Mutant): Promise<readonly string[]> {
@@ -57,23 +61,36 @@ test("a lost subscription does not make a sweep wait after every fault", async (
   expect(losses).toBeLessThanOrEqual(8);
 });
 
-test("a stream that gives up is found although a blocked process shifts the SDK's idle sync", async () => {
-  let blocks = 0;
-  const blocking = setInterval(() => blockProcess((blocks++ * 137) % 500), 600);
-  onTestFinished(() => clearInterval(blocking));
-  const runs = Array.from({ length: 12 }, async (_, index) => {
-    await sleep(index * 430);
-    return await faultsOf(mutantNamed("reconnects-only-once"));
-  });
-  expect((await Promise.all(runs)).flat()).toEqual([]);
+test("a stream that has given up stays dead if the SDK restarts it as an outage ends", async () => {
+  let givenUp = Promise.withResolvers<void>();
+  const subject = mutantNamed("reconnects-only-once").make(() => givenUp.resolve());
+  const report = await runOne(async (context) => {
+    const calls = currentScope()?.history?.position.store?.driverCalls.calls ?? [];
+    await context.backend.watch("ConfigMap", "default", "yaml");
+    const reconnect = await context.disconnect();
+    await givenUp.promise;
+    givenUp = Promise.withResolvers();
+    // The SDK restarts the stream once its idle `sync` has failed.
+    const since = calls.length;
+    while (!calls.slice(since).some(({ method }) => method === "changes")) await nextTurn();
+    await reconnect?.();
+    await givenUp.promise;
+  }, subject);
+  expect(report.message ?? report.status).toBe("passed");
 });
 
-test("a known failure does not pass because a quick run is out of time", async () => {
-  const subject = mutantNamed("deleted-by-emptying").make(() => {});
-  // The sequences of one write use up the time limit, and the bug needs two writes.
-  const open: typeof subject.open = (context) => sleep(1_100).then(() => subject.open(context));
-  const slow = { ...subject, open, maxHandles: 8, knownFailures: { "DUR-008": "torn deletes" } };
-  const report = await runSuite([slow], requirements, { ids: ["DUR-008"], quick: true });
+test("a quick run looks for a known failure in every write sequence", async () => {
+  // Only the third write of a sequence has this value.
+  const subject = wrapSubject(durableMemory(), (inner) =>
+    wrapBackend(inner, {
+      async apply(format, body) {
+        if (Buffer.from(body).includes("v3")) throw new BackendError("internal", "the log is full");
+        return await inner.apply(format, body);
+      },
+    }),
+  );
+  const options = { ids: ["DUR-008"], quick: true, knownFailures: { "DUR-008": "a short log" } };
+  const report = await runSuite([subject], requirements, options);
   expect(report.subjects[0]?.requirements).toMatchObject([{ status: "known-failure" }]);
   expect(report.exitStatus).toBe(0);
 });

@@ -1,7 +1,6 @@
 /** Tells leaks from the handles that a client library ends by itself soon after `close`. */
 
 import { setTimeout as sleep } from "node:timers/promises";
-import { unblockedNow } from "../timing/blocked-time.ts";
 import { waitUntil } from "../timing/deadline.ts";
 import { type LeftHandle, leftHandles } from "./handle-tracker.ts";
 import {
@@ -64,12 +63,13 @@ async function runOut(left: () => readonly LeftHandle[]): Promise<boolean> {
   const seen = new Set<LiveHandle>();
   const most = left().length + mostLaterTimers;
   let stagesEndAt = 0;
-  let repeatsEndAt = unblockedNow() + repeatingMs;
+  // Time is counted in polls, which a busy machine delays as much as it does the timers.
+  let now = 0;
+  let repeatsEndAt = repeatingMs;
   let progress = totalProgress();
   // A polling loop has no timer while it waits for a reply, so one quiet moment proves nothing.
   for (let quietMs = 0; quietMs < releaseMs; quietMs += pollMs) {
     const ending = left().filter((each) => allowanceMs(each) > 0);
-    const now = unblockedNow();
     for (const each of ending.filter(({ handle }) => !seen.has(handle))) {
       seen.add(each.handle);
       if (seen.size <= most) stagesEndAt = Math.max(stagesEndAt, now + allowanceMs(each));
@@ -89,6 +89,7 @@ async function runOut(left: () => readonly LeftHandle[]): Promise<boolean> {
       quietMs = 0;
     }
     await runOutsideScopes(() => sleep(pollMs));
+    now += pollMs;
   }
   return true;
 }
