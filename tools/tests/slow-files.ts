@@ -41,6 +41,7 @@ const namesByFolder: Readonly<Record<string, readonly string[]>> = {
   ],
   "packages/conformance/test": [
     "address",
+    "after-faults",
     "assert-property",
     "author-text",
     "call-log",
@@ -88,6 +89,7 @@ const namesByFolder: Readonly<Record<string, readonly string[]>> = {
     "run-ending",
     "scenarios",
     "sessions",
+    "server-gone",
     "slow-machine",
     "smoke",
     "store-files",

@@ -23,11 +23,6 @@ test("a failure is shrunk, with a limited number of attempts", async () => {
 
 test("a property that holds runs numRuns times", async () => {
   let runs = 0;
-  expect(await assertProperty<[number]>([fc.nat()], async () => void runs++, settings)).toBe(20);
+  await assertProperty<[number]>([fc.nat()], async () => void runs++, settings);
   expect(runs).toBe(20);
-});
-
-test("with a time limit, it returns how many cases ran", async () => {
-  const limited = { ...settings, timeLimitMs: -1 };
-  expect(await assertProperty<[number]>([fc.nat()], async () => {}, limited)).toBe(1);
 });

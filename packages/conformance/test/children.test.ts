@@ -7,6 +7,7 @@ import { childNodeOptions } from "../src/stores/children/node-options.ts";
 import { outcomeOf } from "../src/verdict/outcome.ts";
 import correct from "./fixtures/killed/correct.ts";
 import { runOne } from "./support/fake-backend.ts";
+import { runCommand } from "./support/run-command.ts";
 import { commandWithHabit } from "./support/with-habit.ts";
 
 const otherStore = /^a child process has another store: .*; each import .* environment variable$/;
@@ -76,4 +77,19 @@ test("a child gets neither the debugger nor the script of its parent", () => {
   const kept = ["--import", "./hooks.js", "--conditions=source"];
   const omitted = ["--inspect-port", "9229", "--input-type=module", "-e", "main()"];
   expect(childNodeOptions([...omitted, ...kept, "--inspect"])).toEqual(kept);
+});
+
+test.each([
+  ["--known-failure DUR-001", 0],
+  ["--skip DUR-001 --skip DUR-002", 0],
+  ["--skip DUR-001 --skip DUR-002 --known-failure CONC-018", 0],
+  ["--skip DUR-002 --known-failure CONC-018", 2],
+])("a bucket in memory with %s has status %i", async (flags, expected) => {
+  const args = ["test/fixtures/map-bucket.ts", "--filter", "CORE-001,CONC-018,DUR-001,DUR-002"];
+  expect(await runCommand([...args, ...flags.split(" ")])).toMatchObject({ status: expected });
+});
+
+test("listing DUR-001 does not accept a child that cannot import the subject", async () => {
+  const args = ["--filter", "DUR-002", "--known-failure", "DUR-001"];
+  expect(await commandWithHabit("throws in a child", "module", args)).toMatchObject({ status: 2 });
 });

@@ -3,6 +3,7 @@
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { decodeEnvelope, encodeEnvelope } from "@engenho/sdk";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { remoteSubject } from "../mutants/subjects/remote/subject.ts";
 import { requirements } from "../src/index.ts";
@@ -169,3 +170,17 @@ test.for(["log", "objects", "server"] as const)(
     expect(checks.reduce((sum, { calls }) => sum + calls, 0)).toBeGreaterThan(200);
   },
 );
+
+test("a driver that encodes envelopes again is pointed to the recipe", async () => {
+  const subject = remoteSubject({ isExclusive: true }, (inner) => ({
+    async readRows() {
+      const rows = await inner.readRows();
+      return rows.map((row) => ({
+        ...row,
+        envelope: encodeEnvelope(decodeEnvelope(row.envelope)),
+      }));
+    },
+  }));
+  const report = await runAll(requirements, subject, { ids: ["CORE-100"], quick: true });
+  expect(report.requirements[0]?.explanation?.summary).toContain('"Readable manifests"');
+});

@@ -87,3 +87,11 @@ test("without strict, a child that cannot import the subject still fails DUR-002
   const { outcomes } = await byVitest("throws in a child", "DUR-002,DUR-026", false);
   expect(outcomes).toEqual({ "DUR-002": "inconclusive", "DUR-026": "skipped and green" });
 });
+
+test("under vitest, listing DUR-001 accepts every child that has another store", async () => {
+  const selection = { FILTER: "DUR-002", KNOWN: "DUR-001", STRICT: "" };
+  const environment = { ...habitEnvironment("keeps data in memory"), ...selection };
+  const { status, output } = await runVitest(["habit.ts"], environment);
+  expect(output).toContain("known failure: accepted (same cause as DUR-001)");
+  expect(status).toBe(0);
+});

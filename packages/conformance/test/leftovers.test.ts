@@ -78,8 +78,26 @@ test("a run removes the stores of a killed run, and no others", async () => {
   writeFileSync(namesake, 'export default { name: "server", open() {} };');
   const refused = await runCommand([namesake, ...passing], environment);
   expect(refused.status).toBe(2);
-  expect((await runCommand(passing, environment)).stdout).toContain("removed 1 leftover");
+  expect((await runCommand(passing, environment)).stdout).toContain(
+    "removed 1 leftover test store, unless the subject's address has changed",
+  );
   expect([readdirSync(server), notes()]).toEqual([["conformance-of-another-user"], []]);
+});
+
+test("a store at a module's earlier address is not reported as removed", async () => {
+  const { root, environment } = setUp();
+  const args = ["test/fixtures/habits.ts", "--filter", "CORE-072"];
+  const first = { ...environment, HABIT_ROOT: join(root, "first") };
+  const stores = (): string[] => readdirSync(join(first.HABIT_ROOT, "stores"));
+  await runCommand(args, { ...first, HABIT: "is killed after an open" });
+
+  const { stdout } = await runCommand(args, { ...environment, HABIT_ROOT: join(root, "second") });
+  expect(stdout).toContain("left behind: an earlier run used another address");
+  expect(stdout).not.toContain("removed 1");
+  expect(stores()).toHaveLength(1);
+
+  expect((await runCommand(args, first)).stdout).toContain("removed 1 leftover test store\n");
+  expect(stores()).toEqual([]);
 });
 
 type Start = (

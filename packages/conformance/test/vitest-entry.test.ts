@@ -42,6 +42,8 @@ describe("the suite under vitest", () => {
     ["S-3", "skipped"],
     ["S-4", "skipped"],
     ["S-5", "skipped"],
+    ["S-6", "skipped"],
+    ["S-7", "passed"],
     ["U-2", "skipped"],
     ["U-3", "passed"],
   ])("%s is %s", (id, status) => {
@@ -61,6 +63,12 @@ describe("the suite under vitest", () => {
   test("without strict, lists what was required and not tested", () => {
     expect(output).toContain("for fake, although required:\n  T-3: cannot be seen from here\nTo");
     expect(output).not.toContain("Not tested for strict");
+  });
+
+  test("lists failed SHOULDs and warnings, which the default reporter would hide", () => {
+    expect(output).toContain(
+      "  failed S-6 SHOULD: falls short\n  warning S-7: after a network fault",
+    );
   });
 
   test("says that the first store is opened before beforeAll, but not in a skipped block", () => {

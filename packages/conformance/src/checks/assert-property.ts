@@ -8,8 +8,6 @@ import { errorLine } from "../subject/error-line.ts";
 export interface PropertySettings {
   readonly seed: number;
   readonly numRuns: number;
-  /** After this time no new case is started. Default: no limit. */
-  readonly timeLimitMs?: number;
 }
 
 /**
@@ -21,21 +19,20 @@ const shrinkingRuns = 150;
 /** Shrinking also stops after this time, so that a slow system reports its failure promptly. */
 const shrinkingLimitMs = 10_000;
 
-/** Like `fc.assert` on an asynchronous property. Returns the number of cases that ran. */
+/** Like `fc.assert` on an asynchronous property. */
 export async function assertProperty<T extends readonly [unknown, ...unknown[]]>(
   values: { readonly [K in keyof T]: fc.Arbitrary<T[K]> },
   holds: (...values: T) => Promise<void>,
-  { seed, numRuns, timeLimitMs = Infinity }: PropertySettings,
-): Promise<number> {
+  { seed, numRuns }: PropertySettings,
+): Promise<void> {
   const history = currentScope()?.history;
-  let completed = 0;
   let runsLeft = Infinity;
-  let deadline = performance.now() + timeLimitMs;
+  let deadline = Infinity;
   const property = fc.asyncProperty(
     ...(values as unknown as [fc.Arbitrary<unknown>]),
     async (...given) => {
       // Returning counts as a pass, so fast-check keeps the smallest failure found so far.
-      if (runsLeft-- <= 0 || (completed > 0 && performance.now() > deadline)) return;
+      if (runsLeft-- <= 0 || performance.now() > deadline) return;
       const since = history?.position.time ?? 0;
       try {
         await holds(...(given as unknown as T));
@@ -46,8 +43,6 @@ export async function assertProperty<T extends readonly [unknown, ...unknown[]]>
           deadline = performance.now() + shrinkingLimitMs;
         }
         throw error;
-      } finally {
-        completed++;
       }
     },
   ) as IAsyncProperty<unknown>;
@@ -55,5 +50,4 @@ export async function assertProperty<T extends readonly [unknown, ...unknown[]]>
     // The trace shows the calls of the shrunk run. Only --verbose prints fast-check's own text.
     throw new Error(errorLine(report.cause ?? report), { cause: report });
   });
-  return completed;
 }

@@ -94,13 +94,23 @@ export function assertBytes(actual: Uint8Array, expected: Uint8Array, what: stri
     actual.length === expected.length
       ? ""
       : ` (${actual.length} bytes instead of ${expected.length})`;
-  const isReencoded = envelopeIn(actual) !== undefined && envelopeIn(expected) !== undefined;
+  const isReencoded = differsOnlyInEncoding(actual, expected);
   const rest = (bytes: Uint8Array): string =>
     at < bytes.length ? (isReencoded ? showHex : show)(bytes.slice(at)) : "the end";
   violate(
     isReencoded ? "CORE-065" : undefined,
-    `${what}: ${isReencoded ? "the envelope has the right contents in another CBOR encoding; " : ""}the bytes differ at offset ${at}${sizes}: expected ${rest(expected)}, got ${rest(actual)}`,
+    `${what}: ${isReencoded ? `${otherEncoding}; ` : ""}the bytes differ at offset ${at}${sizes}: expected ${rest(expected)}, got ${rest(actual)}`,
   );
+}
+
+/** A driver that encodes an envelope again most likely stores only the manifest. */
+export const otherEncoding: string =
+  'the envelope has the right contents in another CBOR encoding (see "Readable manifests" in docs/drivers.md)';
+
+/** Whether both are envelopes with the same reference, format and payload. */
+export function differsOnlyInEncoding(actual: Uint8Array, expected: Uint8Array): boolean {
+  const found = envelopeIn(actual);
+  return found !== undefined && same(found, envelopeIn(expected));
 }
 
 /** If both are envelopes with different contents, fails with a description of each. */

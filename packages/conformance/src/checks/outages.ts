@@ -2,11 +2,12 @@
 
 import { BackendError, type StoreBackend } from "@engenho/sdk";
 import type { Store } from "../stores/context.ts";
-import { noteProgress } from "../stores/leaks/requirement-scope.ts";
+import { backendErrorIn } from "../stores/history/fault-judge.ts";
+import { currentScope, noteProgress } from "../stores/leaks/requirement-scope.ts";
 import { formatDuration } from "../stores/timing/deadline.ts";
 import { hitLimit, recoveryTimeoutMs } from "../stores/timing/result-timeout.ts";
 import { causeChain, errorLine } from "../subject/error-line.ts";
-import { fail, isOutage } from "./assertions.ts";
+import { isOutage } from "./assertions.ts";
 import { wait } from "./scenarios/pause.ts";
 
 /** Repeats a call while it rejects with an error that may pass, for as long as `--timeout`. */
@@ -21,13 +22,7 @@ export async function retryUntilRecovered<T>(
     try {
       return await call();
     } catch (error) {
-      if (!mayPass(error)) {
-        if (!BackendError.is(error, "internal")) throw error;
-        fail(
-          `${what}: expected "unavailable" or "timeout" for a broken connection, got ${errorLine(error)}`,
-          error,
-        );
-      }
+      if (!mayPass(error)) throw error;
       if (performance.now() > end)
         hitLimit(`${what} within ${formatDuration(limitMs)}: ${errorLine(error)}`, limitMs);
     }
@@ -37,7 +32,21 @@ export async function retryUntilRecovered<T>(
 }
 
 function isRetryable(error: unknown): boolean {
-  return BackendError.is(error) && error.retryable;
+  return BackendError.is(error) && (error.retryable || isUntranslatedOutage(error));
+}
+
+/** Whether a failure may come from a connection that the check has broken. */
+export function isBrokenConnection(failure: unknown): boolean {
+  return isOutage(failure) || isUntranslatedOutage(failure);
+}
+
+/**
+ * A client's error becomes `internal` unless the driver translates it. Which call meets a broken
+ * connection is a matter of chance, so every check only warns of that code, and EXT-019 fails.
+ */
+function isUntranslatedOutage(failure: unknown): boolean {
+  const hasHadFault = currentScope()?.history?.lastFault !== undefined;
+  return hasHadFault && backendErrorIn(failure)?.code === "internal";
 }
 
 /** Whether opening failed because another handle holds the lock. */
@@ -50,6 +59,6 @@ export function reopenAfterFault(store: Store): Promise<StoreBackend> {
   return retryUntilRecovered(
     "after a broken connection, the store could not be reopened",
     () => store.reopen(),
-    (error) => isLocked(error) || isOutage(error),
+    (error) => isLocked(error) || isBrokenConnection(error),
   );
 }

@@ -1,9 +1,13 @@
 /** The command's notes of scratch stores, and `--remove-kept`. */
 
-import { plural } from "../checks/scenarios/plural.ts";
-import { type NotedSubject, notesOf, noteSubject, removeNoted } from "../run/leftovers.ts";
+import {
+  type NotedSubject,
+  notesOf,
+  noteSubject,
+  removalLine,
+  removeNoted,
+} from "../run/leftovers.ts";
 import { makeTemporaryDirectory } from "../stores/leaks/temporary-directories.ts";
-import { safeName } from "../subject/safe-text.ts";
 import type { ExitStatus } from "./subcommand.ts";
 import type { Target } from "./targets.ts";
 import type { Terminal } from "./terminal.ts";
@@ -22,9 +26,9 @@ export async function removeKept(
   const print = (line: string): void => terminal.line(line);
   let status: ExitStatus = 0;
   for (const { subject, label } of targets) {
-    const { removed, problems } = await removeNoted(subject, notesOf(label), "kept", print);
-    print(`${safeName(subject.name)}: removed ${plural(removed, "kept store")}`);
-    if (problems.length > 0) status = 2;
+    const removal = await removeNoted(subject, notesOf(label), "kept", print);
+    print(removalLine(subject, removal, "kept store"));
+    if (removal.problems.length > 0) status = 2;
   }
   return status;
 }

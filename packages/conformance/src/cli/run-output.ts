@@ -111,7 +111,7 @@ export class RunOutput {
     const report = { ...run.report(), ...this.#breakOff };
     const results = report.subjects.flatMap(({ requirements }) => requirements);
     // The line on stderr says everything about a run that could not start.
-    if (report.error !== undefined && results.every(({ notRun }) => notRun)) return;
+    if (this.#breakOff.error !== undefined && results.every(({ notRun }) => notRun)) return;
     const { reportDirectory, formats, verbose } = run.parsed;
     const [firstFile = ""] = filesOf(formats);
     const hasFiles = reportDirectory !== undefined && this.#canWrite;

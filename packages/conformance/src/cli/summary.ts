@@ -49,6 +49,7 @@ export function summaryLines(report: Report, options: SummaryOptions): string[] 
     ...report.subjects.flatMap((subject) => untested(report, subject, verbose)),
     ...(verbose ? [] : untestedSummary(report, reportPath)),
     ...runLimits(report),
+    ...report.subjects.flatMap((subject) => speedAdvice(report, subject)),
     ...failedShoulds(report),
     ...report.subjects.flatMap(failoverWarning),
     "",
@@ -263,6 +264,21 @@ function runLimits(report: Report): string[] {
   const stopped = stoppedWords(report);
   if (stopped !== undefined) lines.push(`Incomplete: ${stopped}`);
   return lines;
+}
+
+/** A run that takes longer than this many minutes is slow. */
+const slowMinutes = { small: 2, whole: 10 };
+
+function speedAdvice(report: Report, { name, durationMs, capabilities }: SubjectReport): string[] {
+  const isSmall = smallRunName(report) !== undefined;
+  const hasTimeBudget = !isSmall && report.settings?.scenarioSeconds !== undefined;
+  const minutes = Math.floor(durationMs / 60_000);
+  if (hasTimeBudget || minutes < slowMinutes[isSmall ? "small" : "whole"]) return [];
+  // A backend with an atomic restore already writes many resources at once.
+  if (capabilities.restore === "atomic") return [];
+  return [
+    `${name} took ${minutes} minutes. If each write is slow, give its Driver batchWrites and replaceAll: see docs/drivers.md.`,
+  ];
 }
 
 /** They do not change the verdict, which would otherwise be the last word. */

@@ -10,7 +10,7 @@ import type { HistoryPosition } from "../stores/history/call-history.ts";
 import { lowFileLimit } from "../stores/leaks/open-files.ts";
 import type { MeasureSlowness, RequirementScope } from "../stores/leaks/requirement-scope.ts";
 import type { Closing } from "../stores/open-stores.ts";
-import { ExcusedTimeout } from "../stores/skip-signal.ts";
+import { ExcusedTimeout, OtherStoreSignal } from "../stores/skip-signal.ts";
 import type { CallLog } from "../stores/timing/call-log.ts";
 import { formatDuration, mostProgress } from "../stores/timing/deadline.ts";
 import { LimitError } from "../stores/timing/result-timeout.ts";
@@ -38,7 +38,13 @@ export function errorFinding(
   const at = calls.history.positionOf(chain);
   const excused = chain.find((each) => each instanceof ExcusedTimeout);
   if (excused !== undefined)
-    return { failureKind: "timeout", message: excused.message, excuse: excused.excuse, at };
+    return {
+      failureKind: "timeout",
+      message: excused.message,
+      excuse: excused.excuse,
+      ...(excused instanceof OtherStoreSignal && { hasOtherStore: true }),
+      at,
+    };
 
   const message = errorLine(error);
   const hasTimedOut = [...calls.timeouts].some((each) => quotes(message, each));

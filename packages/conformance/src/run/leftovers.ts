@@ -74,9 +74,18 @@ export async function withStoreNotes<T>(
 /** Removes the stores that processes which have ended have left, except kept ones. */
 export async function cleanUp({ subject, directory }: NotedSubject, print: Print): Promise<void> {
   if (directory === undefined) return;
-  const { removed } = await removeNoted(subject, directory, "open", print);
-  if (removed > 0)
-    print(`${safeName(subject.name)}: removed ${plural(removed, "leftover test store")}`);
+  const removal = await removeNoted(subject, directory, "open", print);
+  if (removal.removed > 0) print(removalLine(subject, removal, "leftover test store"));
+}
+
+export function removalLine(
+  { name }: Subject,
+  { removed, isUnsure }: Removal,
+  noun: string,
+): string {
+  const doubt =
+    isUnsure === true ? ", unless the subject's address has changed since that run" : "";
+  return `${safeName(name)}: removed ${plural(removed, noun)}${doubt}`;
 }
 
 export async function removeNoted(

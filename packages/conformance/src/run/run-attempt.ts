@@ -70,9 +70,10 @@ export async function runAttempt(
   });
   const durationMs = Math.round(performance.now() - started);
   record.isOver = true;
+  const { lastFault } = calls.history;
   if (ending === "cancelled") {
     const notes = await cancel(stores, scope, Math.min(timeoutMs, cancelTimeoutMs));
-    return { ...stoppedAttempt, notes };
+    return { ...stoppedAttempt, notes, lastFault };
   }
 
   const { findings } = record;
@@ -122,6 +123,7 @@ export async function runAttempt(
     notes: [...record.notes, ...notes.values()],
     warnings: [...notes.values()],
     keptStores,
+    lastFault,
     seed,
     durationMs,
   };

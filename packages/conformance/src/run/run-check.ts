@@ -2,7 +2,7 @@
 
 import { samplesOf } from "../checks/fixtures/apply-manifests.ts";
 import type { CheckContext } from "../stores/check-context.ts";
-import { type CheckSettings, isQuick, sizeOf } from "../stores/check-settings.ts";
+import type { CheckSettings } from "../stores/check-settings.ts";
 import { completeContext } from "../stores/complete-context.ts";
 import type { Check, Context, Store } from "../stores/context.ts";
 import type { OpenStores } from "../stores/open-stores.ts";
@@ -62,7 +62,7 @@ export async function runCheck(
     return first;
   };
   try {
-    const context: CheckContext & Pick<Context, "runCase" | "hasKnownFailures" | "mayStopEarly"> = {
+    const context: CheckContext & Pick<Context, "runCase" | "hasKnownFailures" | "isListed"> = {
       get backend() {
         return store().backend;
       },
@@ -91,7 +91,7 @@ export async function runCheck(
       handles: grantedHandles(requirement, handleLimit(subject, settings.maxHandles)),
       subject,
       hasKnownFailures,
-      mayStopEarly: isQuick(sizeOf(settings)) && !isListed,
+      isListed,
       hasSteps: subject.steps === true,
       openAnother: (onStep) => stores.openFresh(onStep),
       openRelayed: (onStep) => stores.openRelayed(onStep),

@@ -20,6 +20,7 @@ import type { Executor } from "./executor.ts";
 import type { PreparedSubject } from "./prepare/prepare-subject.ts";
 import { safeOutcome } from "./safe-outcome.ts";
 import { schedule, split, type Task } from "./schedule.ts";
+import { ServerMonitor } from "./server-monitor.ts";
 
 export interface LoopOptions {
   readonly executor: Executor;
@@ -30,6 +31,8 @@ export interface LoopOptions {
   readonly knownFailures: Readonly<Record<string, string>>;
   /** Those of the known failures that may also pass. */
   readonly knownFlaky: readonly string[];
+  /** The requirements that `--skip` leaves out. */
+  readonly skipped?: readonly string[] | undefined;
 }
 
 /** The state of one requirement that has been started. */
@@ -47,6 +50,7 @@ export class RunLoop {
   readonly #options: LoopOptions;
   readonly #reasons: ReadonlyMap<string, string>;
   readonly #admission: Admission;
+  readonly #server: ServerMonitor;
   readonly #progress = new Map<Requirement, Progress>();
   /** Causes that also fail alone. One bug can fail dozens of checks. */
   readonly #confirmed = new Set<string>();
@@ -65,8 +69,15 @@ export class RunLoop {
     this.#reasons = new Map(Object.entries(options.knownFailures));
     const handles = handleLimit(prepared.subject, options.executor.settings.maxHandles);
     this.#admission = new Admission({ checks: options.executor.concurrency, handles });
-    const budgetMs = 2 * options.executor.settings.timeoutMs;
+    const { timeoutMs } = options.executor.settings;
+    this.#server = new ServerMonitor(prepared.subject, prepared.server, timeoutMs);
+    const budgetMs = 2 * timeoutMs;
     this.#budgetsMs = { excuses: budgetMs, confirmations: budgetMs };
+  }
+
+  /** Set if the checks were stopped because the subject's server has gone. */
+  get error(): string | undefined {
+    return this.#server.error;
   }
 
   /** Queues those of these requirements that have not been started. */
@@ -91,7 +102,7 @@ export class RunLoop {
   }
 
   async #judge(requirement: Requirement): Promise<RequirementOutcome> {
-    const { suite, executor, knownFlaky: flaky } = this.#options;
+    const { suite, executor, knownFlaky: flaky, skipped } = this.#options;
     const reasons = this.#reasons;
     const failures: Failure[] = [];
     const needed = new Set([requirement]);
@@ -105,6 +116,7 @@ export class RunLoop {
     const accepted = {
       reasons,
       flaky,
+      skipped,
       failures,
       suite,
       isQuick: sizeOf(executor.settings) === "quick",
@@ -182,12 +194,14 @@ export class RunLoop {
     });
   }
 
-  async #attempt(task: Task, signal: AbortSignal): Promise<Attempt> {
+  async #attempt(task: Task, stopping: AbortSignal): Promise<Attempt> {
+    const signal = AbortSignal.any([stopping, this.#server.gone]);
     // The result of the check that made room for this one may stop the run.
     await nextTurn();
     const attempt = signal.aborted
       ? stoppedAttempt
       : await this.#options.executor.run(this.#prepared, task, signal);
-    return { ...attempt, part: task.part };
+    const reviewed = await this.#server.review(attempt, task.requirement, signal);
+    return { ...reviewed, part: task.part };
   }
 }

@@ -55,7 +55,13 @@ export class RunRecord {
     const subjects = this.subjects.map((subject) => subject.report());
     const isIncomplete = subjects.some(({ requirements }) => requirements.some((r) => r.notRun));
     const stopped = this.bail.signal.aborted ? "bail" : "interrupted";
-    return withVerdict({ ...this.#head, ...(isIncomplete && { stopped }), subjects });
+    const [error] = this.subjects.flatMap(({ stoppedBy }) => stoppedBy ?? []);
+    return withVerdict({
+      ...this.#head,
+      ...(error !== undefined && { error }),
+      ...(isIncomplete && { stopped }),
+      subjects,
+    });
   }
 }
 

@@ -123,4 +123,5 @@ async function runAll(
   for (const { requirement } of ended.toSorted((a, b) => a.calls - b.calls))
     if (run.repeatsFailures) await loop.confirm(requirement, run.signal);
   for (const each of chosen) record.results.set(each.id, (await loop.outcome(each)).report);
+  record.stoppedBy = loop.error;
 }

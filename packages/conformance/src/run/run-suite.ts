@@ -16,12 +16,14 @@ import type { LoopOptions } from "./run-loop.ts";
 import type { RunOptions } from "./run-options.ts";
 import { RunRecord } from "./run-record.ts";
 import { applicable, runSubject } from "./run-subject.ts";
+import { selectRequirements } from "./select-requirements.ts";
 import type { SubjectRecord } from "./subject-record.ts";
 
 /**
  * Checks each subject against the selected requirements that apply to it. Failures go into the
  * report. Rejects with a CannotRunError if a subject does not open or no requirement applies. It
- * also removes the scratch stores that an interrupted run has left, and says so on stderr.
+ * also removes the scratch stores that an interrupted run has left, and says so on stderr. If a
+ * subject's server goes away, the run stops, and the report has an `error`.
  *
  * @example
  * const report = await runSuite([subject], requirements, { filter: "CORE-012", seed: 123 });
@@ -62,6 +64,8 @@ export async function runSuiteOn(
 ): Promise<Report> {
   const { selected, bail } = record;
   refuseSameNames(subjects);
+  const unskipped = selectRequirements(suite, { skip: options.skip });
+  const skipped = suite.filter((each) => !unskipped.includes(each)).map(({ id }) => id);
 
   let currentErrors: string[] = [];
   const stopCapturing = captureStrayErrors((error, scope) => {
@@ -89,10 +93,12 @@ export async function runSuiteOn(
         signal: options.signal ?? new AbortController().signal,
         bail: options.bail === true ? bail : undefined,
         ...knownBugsOf(prepared.subject, options),
+        skipped,
         repeatsFailures: options.repeatFailures ?? true,
         observe: options.observe ?? (() => {}),
         record: own,
       });
+      if (own.stoppedBy !== undefined) break;
     }
     return record.report();
   } finally {

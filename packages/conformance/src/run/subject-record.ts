@@ -31,6 +31,8 @@ export class SubjectRecord {
   /** When its checks began and ended, by `performance.now`. */
   startedMs: number | undefined;
   endedMs: number | undefined;
+  /** The error that stopped its checks, and with them the run. */
+  stoppedBy: string | undefined;
   readonly #name: string;
   readonly #selected: readonly Requirement[];
   #description: Description = { backend: "", capabilities: {} as Capabilities };

@@ -114,6 +114,6 @@ export interface CheckContext extends Instance {
   skip(reason: string): never;
   /** Ends the check as not applicable to this backend. This does not affect the verdict. */
   notApplicable?(reason: string): never;
-  /** Adds a remark to the report, such as "ran 12 of 40 sequences before the time limit". */
+  /** Adds a remark to the report, such as "ran 12 of 40 sequences". */
   note?(text: string): void;
 }

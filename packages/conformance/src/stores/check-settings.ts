@@ -37,8 +37,9 @@ export interface CheckOptions {
   /** The seed of every random choice. Default: 1, so that runs are repeatable. */
   readonly seed?: number | undefined;
   /**
-   * Milliseconds that a check may go without progress: no call settles, no event arrives and no
-   * store opens. Default: 30,000, or 60,000 with `full` or `CI=true`.
+   * Milliseconds that a check may go without progress: no call settles, no event arrives, no store
+   * opens, and no Driver reads or writes another key. Default: 30,000, or 60,000 with `full` or
+   * `CI=true`.
    */
   readonly timeoutMs?: number | undefined;
   /**

@@ -1,7 +1,7 @@
 /** Adapts a `CheckContext`, which a program may have built or changed, to the suite's checks. */
 
 import type { CheckContext, Instance } from "./check-context.ts";
-import { isQuick, sizeOf } from "./check-settings.ts";
+import { sizeOf } from "./check-settings.ts";
 import type { Context, Store } from "./context.ts";
 
 /** Fills in the missing members. A missing method skips the check that calls it. */
@@ -29,7 +29,7 @@ export function completeContext(given: CheckContext): Context {
     ...hooks,
     subject: { name: "unknown", open: missing },
     hasKnownFailures: false,
-    mayStopEarly: isQuick(sizeOf(given)),
+    isListed: false,
     handles: Infinity,
     openRelayed: missing,
     prepareRelayed: missing,

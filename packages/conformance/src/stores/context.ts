@@ -33,11 +33,8 @@ export interface Context extends Required<CheckContext> {
   readonly replay: string | undefined;
   /** Whether the run accepts some bugs, so that the cause of a failure decides its status. */
   readonly hasKnownFailures: boolean;
-  /**
-   * Whether the check may leave out cases when its time is up. A known failure may not, because it
-   * could pass on a busy machine, and that fails the run.
-   */
-  readonly mayStopEarly: boolean;
+  /** Whether this requirement is a listed failure, so that the run fails if its bug is missed. */
+  readonly isListed: boolean;
   openAnother(onStep?: StepListener): Promise<Store>;
   openRelayed(onStep?: StepListener): Promise<Store>;
   prepareRelayed(): Promise<Store>;

@@ -11,7 +11,12 @@ import type { Store } from "./context.ts";
 import { recordOpening } from "./driver-calls/record-opening.ts";
 import { StoreHistory } from "./history/call-history.ts";
 import { openFilesBelow } from "./leaks/open-files.ts";
-import { currentScope, noteProgress, runOutsideScopes } from "./leaks/requirement-scope.ts";
+import {
+  currentScope,
+  noteDriverWork,
+  noteProgress,
+  runOutsideScopes,
+} from "./leaks/requirement-scope.ts";
 import {
   makeRelatedDirectory,
   makeTemporaryDirectory,
@@ -21,7 +26,7 @@ import {
 import { type Relay, startRelay } from "./relay/relay.ts";
 import { SkipSignal } from "./skip-signal.ts";
 import { type Opening, StoreInstance, type StoreOwner } from "./store-instance.ts";
-import { noteStore } from "./store-notes.ts";
+import { addressMark, noteStore } from "./store-notes.ts";
 import { CallLog } from "./timing/call-log.ts";
 import { formatDuration, settleUnlessIdle, timedOut } from "./timing/deadline.ts";
 import { noteCallEnd, noteLastCall } from "./timing/last-call.ts";
@@ -53,6 +58,7 @@ export class OpenStores {
   readonly #seed: number;
   readonly #calls: CallLog;
   readonly #notes: string | undefined;
+  readonly #mark: string | undefined;
   readonly #kept = new Set<string>();
   /** The directories whose `cleanup` has run. */
   readonly #cleaned = new Set<string>();
@@ -73,6 +79,7 @@ export class OpenStores {
     { calls = new CallLog(), throughHandle, leaveMarker }: OpenStoresOptions = {},
   ) {
     this.#notes = noteDirectories?.get(subject.name);
+    this.#mark = addressMark(subject);
     this.#subject = subject;
     this.#calls = calls;
     this.#seed = seed;
@@ -165,7 +172,10 @@ export class OpenStores {
   async #openInstance(opening: Opening, onStep?: StepListener): Promise<StoreInstance> {
     const directory = opening.makeDirectory?.() ?? this.#makeDirectory();
     const history = new StoreHistory(this.#calls.history, directory, opening.original);
-    noteStore(this.#notes, { directory, seed: this.#seed, state: "open" });
+    // Captured now, because a client may answer in the asynchronous context of another check.
+    const scope = currentScope();
+    history.driverCalls.onWork = scope && ((method, key) => noteDriverWork(scope, method, key));
+    noteStore(this.#notes, { directory, seed: this.#seed, mark: this.#mark, state: "open" });
     const instance = new StoreInstance(this.#owner, history, directory, this.#seed, onStep);
     return await instance.open(opening);
   }
@@ -239,7 +249,7 @@ export class OpenStores {
     for (const directory of directories.filter((each) => this.#directories.has(each))) {
       this.#kept.add(directory);
       releaseDirectory(directory);
-      noteStore(this.#notes, { directory, seed: this.#seed, state: "kept" });
+      noteStore(this.#notes, { directory, seed: this.#seed, mark: this.#mark, state: "kept" });
     }
     return [...this.#kept];
   }

@@ -17,6 +17,9 @@ export class ExcusedTimeout extends SkipSignal {
   }
 }
 
+/** A child process does not have the stores of this process. */
+export class OtherStoreSignal extends ExcusedTimeout {}
+
 /** Thrown when a check finds that its requirement does not apply to this backend. */
 export class NotApplicableSignal extends SkipSignal {}
 

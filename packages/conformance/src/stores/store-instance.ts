@@ -20,6 +20,7 @@ import type { StoreHistory } from "./history/call-history.ts";
 import { killProcess } from "./kill/kill-process.ts";
 import { runScript, type Script } from "./kill/script.ts";
 import { currentScope, noteProgress, runOutsideScopes } from "./leaks/requirement-scope.ts";
+import { endOfFault } from "./relay/fault.ts";
 import type { Relay } from "./relay/relay.ts";
 import { ExcusedTimeout, isSkip, SkipSignal } from "./skip-signal.ts";
 import { settleWithin } from "./timing/deadline.ts";
@@ -232,6 +233,7 @@ export class StoreInstance implements Store {
   async fail(): Promise<void> {
     const { subject } = this.#owner;
     if (subject.fail === undefined) throw new SkipSignal("the subject has no fail()");
+    this.#history.noteFault("fail() is called");
     await this.#history.hook("fail", [], () => subject.fail?.(this.#context));
   }
 
@@ -241,6 +243,7 @@ export class StoreInstance implements Store {
     if (subject.disconnect === undefined && relay === undefined)
       throw new SkipSignal("the subject has no disconnect()");
     const history = this.#history;
+    history.noteFault("all connections of a store are cut");
     const unblock = await history.hook("disconnect", [], () => {
       relay?.block();
       return subject.disconnect?.(this.#context);
@@ -254,12 +257,14 @@ export class StoreInstance implements Store {
   }
 
   recordFault(description: string): void {
+    if (description !== endOfFault) this.#history.noteFault(description);
     this.#history.hook("networkFault", [description], () => {});
   }
 
   async restart(): Promise<void> {
     const { subject } = this.#owner;
     if (subject.restart === undefined) throw new SkipSignal("the subject has no restart()");
+    this.#history.noteFault("restart() is called");
     // The new server outlives the check, and is not its leak.
     await this.#history.hook("restart", [], () =>
       runOutsideScopes(() => subject.restart?.(this.#context)),

@@ -16,6 +16,7 @@ import { hostname } from "node:os";
 import { basename, isAbsolute, join } from "node:path";
 import { errorLine } from "../subject/error-line.ts";
 import { storeName } from "../subject/store-name.ts";
+import { scratchAddressOf } from "../subject/store-place.ts";
 import type { Subject } from "../subject/subject.ts";
 import { removeTemporaryDirectory } from "./leaks/temporary-directories.ts";
 import { settleWithin, timedOut } from "./timing/deadline.ts";
@@ -24,6 +25,8 @@ import { settleWithin, timedOut } from "./timing/deadline.ts";
 interface Note {
   readonly directory: string;
   readonly seed: number;
+  /** The {@link addressMark} of the subject that created the store. */
+  readonly mark?: string | undefined;
   /** `cleaned` means that `cleanup` has run, and only the directory is left. */
   readonly state: "open" | "kept" | "cleaned" | "removed";
 }
@@ -31,6 +34,8 @@ interface Note {
 /** What {@link removeLeftovers} did. */
 export interface Removal {
   readonly removed: number;
+  /** Set if `cleanup` was called for a store whose address the suite does not know. */
+  readonly isUnsure?: boolean;
   readonly problems: readonly string[];
 }
 
@@ -43,6 +48,15 @@ function machineId(): string {
   const link = "/proc/self/ns/pid";
   const identity = `${hostname()} ${existsSync(link) ? readlinkSync(link) : ""}`;
   return createHash("sha256").update(identity).digest("hex").slice(0, 12);
+}
+
+/**
+ * Differs between the addresses of a subject, if the suite knows them. A module may read its
+ * address from a variable. The hash is too short to identify a password.
+ */
+export function addressMark(subject: Subject): string | undefined {
+  const address = scratchAddressOf(subject);
+  return address && createHash("sha256").update(address).digest("hex").slice(0, 4);
 }
 
 /** Writes synchronously, so that no store exists before its note. */
@@ -67,7 +81,9 @@ export async function removeLeftovers(
   noteDirectory: string,
   state: "open" | "kept",
 ): Promise<Removal> {
+  const mark = addressMark(subject);
   let removed = 0;
+  let isUnsure = false;
   const problems: string[] = [];
   for (const name of existsSync(noteDirectory) ? readdirSync(noteDirectory) : []) {
     const file = join(noteDirectory, name);
@@ -75,15 +91,24 @@ export async function removeLeftovers(
     let failure: string | undefined;
     for (const note of isDead ? remainingStores(file) : []) {
       if ((note.state === "cleaned" ? "open" : note.state) !== state) continue;
+      // At another address, `cleanup` would succeed without finding the store.
+      if (note.mark !== undefined && note.mark !== mark) {
+        failure ??=
+          "an earlier run used another address, and only a run with that one can clean up";
+        continue;
+      }
       try {
         // Every other store would take as long.
         if ((await settleWithin(removeStore(subject, note), cleanupTimeoutMs)) === timedOut)
           return {
             removed,
+            isUnsure,
             problems: [...problems, withAdvice("cleanup() timed out", file, state)],
           };
         append(file, { ...note, state: "removed" });
         removed++;
+        const hasCalledHook = note.state !== "cleaned" && subject.cleanup !== undefined;
+        isUnsure ||= hasCalledHook && note.mark === undefined;
       } catch (error) {
         failure ??= `cleanup() failed: ${errorLine(error)}`;
       }
@@ -92,7 +117,7 @@ export async function removeLeftovers(
     if ((isDead || name === ownFile) && remainingStores(file).length === 0)
       rmSync(file, { force: true });
   }
-  return { removed, problems };
+  return { removed, isUnsure, problems };
 }
 
 /** A note stays until `cleanup` succeeds, and for a store that is half gone it may never. */

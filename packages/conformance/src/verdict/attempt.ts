@@ -19,6 +19,8 @@ export interface Problem extends Symptom {
   readonly shrinksTo?: readonly Symptom[] | undefined;
   /** What, other than the backend, explains it. Only a time limit or EMFILE can have one. */
   readonly excuse?: string | undefined;
+  /** Set if the excuse is that a child process has another store, which no repeat cures. */
+  readonly hasOtherStore?: true;
   /** What the report shows about it. It never affects a result. */
   readonly trace?: Pick<
     RequirementReport,
@@ -42,6 +44,8 @@ export interface Attempt {
   readonly notes?: readonly string[];
   readonly warnings?: readonly string[];
   readonly keptStores?: readonly string[];
+  /** The last fault that the check injected, with a time that all processes share. */
+  readonly lastFault?: { readonly description: string; readonly time: bigint } | undefined;
   readonly seed?: number;
   readonly durationMs?: number;
 }

@@ -34,6 +34,10 @@ export function judge(
     return { report: { ...common, ...result }, details: undefined, failures: [] };
   }
 
+  const limit = acceptedOtherStore(requirement.id, problem, accepted);
+  if (limit !== undefined)
+    return { report: { ...common, ...limit }, details: undefined, failures: [] };
+
   const result = problemResult(problem, attempt, reasonOf(problem));
   const repeat = attempts.find(({ isRepeat, part }) => isRepeat && part === attempt.part);
   const passedAlone =
@@ -44,6 +48,29 @@ export function judge(
     details: shown.flatMap(({ details }) => details ?? []).join("\n") || undefined,
     failures: problem.excuse === undefined ? shown.map(({ failureKind }) => failureKind) : [],
     disturbance: problem.excuse,
+  };
+}
+
+/** The requirement that a store outlives its process. */
+const killTest = "DUR-001";
+
+/** A user who lists or skips the kill test has accepted that only one process has the stores. */
+function acceptedOtherStore(
+  id: string,
+  { hasOtherStore, message }: Problem,
+  { reasons, skipped = [] }: Accepted,
+): Result | undefined {
+  if (hasOtherStore !== true) return undefined;
+  const entry = [id, killTest].find((each) => reasons.has(each));
+  if (entry !== undefined) {
+    const reason = `${reasons.get(entry)}${entry === id ? "" : ` (same cause as ${entry})`}`;
+    return { status: "known-failure", failureKind: "error", message, reason };
+  }
+  if (!skipped.includes(killTest)) return undefined;
+  return {
+    status: "skipped",
+    notApplicable: true,
+    message: `${killTest} is skipped, and ${message}`,
   };
 }
 

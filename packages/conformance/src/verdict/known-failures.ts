@@ -9,6 +9,8 @@ export interface Accepted {
   readonly reasons: ReadonlyMap<string, string>;
   /** The listed requirements that may also pass. */
   readonly flaky: readonly string[];
+  /** The requirements that `--skip` leaves out. */
+  readonly skipped?: readonly string[] | undefined;
   /** Whether the run is so small that it may miss a listed bug. */
   readonly isQuick: boolean;
   /** The run's failures, in any order. Only those of listed requirements and suspects matter. */

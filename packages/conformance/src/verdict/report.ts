@@ -69,7 +69,7 @@ export interface RequirementReport {
   readonly inSetUp?: true;
   /** Set if the check failed, and passed when it was repeated alone. The failure still counts. */
   readonly passedAlone?: true;
-  /** Remarks, for example that a time limit cut the check short. */
+  /** Remarks, for example that a quick run left cases out. */
   readonly notes?: readonly string[];
   /** The notes that point to a likely bug, such as a reload that no fault explains. */
   readonly warnings?: readonly string[];

@@ -27,6 +27,7 @@ import { errorLine } from "../subject/error-line.ts";
 import { safeName, safeText } from "../subject/safe-text.ts";
 import type { Subject } from "../subject/subject.ts";
 import { decides, failsRun } from "../verdict/outcome.ts";
+import type { RequirementReport } from "../verdict/report.ts";
 import { failure, notTested, skipReason } from "./failure.ts";
 import {
   isKillTest,
@@ -35,6 +36,7 @@ import {
   satisfiesCommand,
   untestedLines,
 } from "./untested.ts";
+import { warningLines } from "./warnings.ts";
 
 /** The options of {@link conformance}. All have defaults. */
 export interface ConformanceOptions extends CheckOptions, Pick<RunOptions, "knownFlaky"> {
@@ -52,7 +54,8 @@ export interface ConformanceOptions extends CheckOptions, Pick<RunOptions, "know
  * Declares a `describe` block for the subject, with one test per requirement that applies, grouped
  * by profile. A test fails if its result makes the subject not conformant, or with `strict`, if a
  * MUST could not be tested. Other results that are not a pass appear as skipped tests with the
- * reason. One store is opened while vitest collects the tests, which is before any `beforeAll`.
+ * reason, and failed SHOULDs and warnings are also listed on stderr. One store is opened while
+ * vitest collects the tests, which is before any `beforeAll`.
  *
  * @example
  * import { conformance } from "@engenho/conformance/vitest";
@@ -118,6 +121,7 @@ function declareRun(
   const executor = inProcessExecutor(settings, requirements.length);
   const loop = new RunLoop(prepared, applying, { ...known, executor, suite: whole, signal });
   const untested = new Map<string, string>();
+  const results: RequirementReport[] = [];
 
   beforeAll(() => {
     const stopTracking = trackHandles();
@@ -126,7 +130,10 @@ function declareRun(
     return () => {
       stopTracking();
       stopCapturing();
-      for (const line of untestedLines(safeName(subject.name), untested)) printToStderr(line);
+      const name = safeName(subject.name);
+      for (const line of warningLines(name, results)) printToStderr(line);
+      for (const line of untestedLines(name, untested)) printToStderr(line);
+      if (loop.error !== undefined) throw new CannotRunError(loop.error);
     };
   });
 
@@ -153,6 +160,9 @@ function declareRun(
     }
     await loop.confirm(requirement, signal);
     const { report, details, disturbance } = await loop.outcome(requirement);
+    results.push(report);
+    // The block fails once, with the reason.
+    if (report.notRun === true && loop.error !== undefined) skip(report.message);
     if (failsRun(report)) throw failure(report, details, subject, options);
     // A kill test whose `module` is of no use fails even without `strict`: no repeat can help it.
     const isListed = Object.hasOwn(known.knownFailures, requirement.id);

@@ -286,7 +286,8 @@ export class Scenario implements WatchHost {
 
   /**
    * The result of a call that covers the whole store. It gets an extra 100 ms per resource, and for
-   * `more` resources.
+   * `more` resources, because the suite sees no progress inside one `load` or `replaceAll`, or in a
+   * backend without a Driver.
    */
   async awaitLongCall<T>(what: string, call: Promise<T>, more = 0): Promise<T> {
     const result = assertResolves(call, what);

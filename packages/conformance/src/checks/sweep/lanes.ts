@@ -2,9 +2,9 @@
 
 import type { Context, Store } from "../../stores/context.ts";
 import { currentScope } from "../../stores/leaks/requirement-scope.ts";
-import { isOutage } from "../assertions.ts";
+import { endOfFault } from "../../stores/relay/fault.ts";
 import { mapConcurrently } from "../map-concurrently.ts";
-import { isLocked, retryUntilRecovered } from "../outages.ts";
+import { isBrokenConnection, isLocked, retryUntilRecovered } from "../outages.ts";
 import { type Lanes, TrackedStore } from "./tracked-store.ts";
 
 /** The handle under test, and a witness. */
@@ -44,7 +44,7 @@ export async function inLanes<Job>(
 
 /** Another lane may be stalling a transaction that has a lock on all stores. */
 function despiteOtherLanes<T>(call: () => Promise<T>): Promise<T> {
-  const mayPass = (error: unknown): boolean => isOutage(error) || isLocked(error);
+  const mayPass = (error: unknown): boolean => isBrokenConnection(error) || isLocked(error);
   return retryUntilRecovered("a store could not be opened or removed", call, mayPass);
 }
 
@@ -66,7 +66,7 @@ function laneOf(lanes: Lanes, seed: number): Lane {
         return result;
       } catch (error) {
         // The trace shows the store that was active last, which may be another lane's.
-        store.instance.recordFault("ends");
+        store.instance.recordFault(endOfFault);
         currentScope()?.history?.markFailure(error);
         await store.relay?.release();
         await store.instance.abandon();

@@ -41,11 +41,13 @@ export interface PlanOptions {
   readonly messages: MessageCounts;
   /** Whether the call only repeats writes that are swept by themselves. Default: false. */
   readonly isRepetition?: boolean;
+  /** Whether one of its requests takes the lock of an exclusive store. Default: false. */
+  readonly takesLock?: boolean;
   readonly random: Random;
 }
 
 export function planTrials(options: PlanOptions): Trial[] {
-  const { call, size, extent, messages, isRepetition = false, random } = options;
+  const { call, size, extent, messages, isRepetition = false, takesLock = false, random } = options;
   const limit = mostMessages[isRepetition && extent === "default" ? "quick" : extent];
   const aim = (disturbance: Disturbance, most: number): Trial[] =>
     someMessages(messages[disturbance.direction], most, random).map((message) => ({
@@ -65,7 +67,9 @@ export function planTrials(options: PlanOptions): Trial[] {
     const some = random.some(faults, quickFaults);
     // To a call that only reads, a lost reply looks like a lost request.
     const reply: Disturbance = receivesData(call) ? { ...lostReply, arrives: "half" } : lostReply;
-    const trials = [...atEachMessage([lostRequest, reply]), ...atOneMessage(some)];
+    // A sample could miss the one request that takes the lock.
+    const requests = aim(lostRequest, takesLock ? mostMessages.default : limit);
+    const trials = [...requests, ...atEachMessage([reply]), ...atOneMessage(some)];
     // A refused reconnect is too common to leave to the seed.
     return call === replace
       ? [...trials, ...atEachMessage([{ ...lostReply, meanwhile: "outage" }])]

@@ -38,7 +38,8 @@ export async function sweep(context: Context, calls: readonly Call[]): Promise<v
       usesHttp ||= isHttp;
       const random = new Random(lane.seed);
       const isRepetition = repeatsWrites(call, context.capabilities);
-      const plan = { call, size, extent, messages, isRepetition, random };
+      const takesLock = call.type === "open" && context.capabilities.sharing === "exclusive";
+      const plan = { call, size, extent, messages, isRepetition, takesLock, random };
       for (const trial of [...planTrials(plan), ...(isHttp ? planErrorReplies(plan) : [])])
         if (!lane.isStopped && (await strike(trial, run))) strikes++;
     };
@@ -159,7 +160,8 @@ async function setUp(store: TrackedStore, call: Call, size: Size): Promise<void>
 
 async function runAndVerify(store: TrackedStore, trial: Trial): Promise<TrialResult> {
   const result = await runTrial(store, trial);
-  const shown = await store.verify();
+  const hasOpenedInFault = trial.call.type === "open" && result.hasStruck && result.hasResolved;
+  const shown = await store.verify(hasOpenedInFault);
   result.check?.(shown);
   return result;
 }

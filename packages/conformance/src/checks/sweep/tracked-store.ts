@@ -21,6 +21,7 @@ import { fail, rejection } from "../assertions.ts";
 import { Fixtures } from "../fixtures/fixtures.ts";
 import { wait } from "../scenarios/pause.ts";
 import { Random } from "../scenarios/random.ts";
+import { probeName, probeStore } from "../still-works.ts";
 import { RecoveryAttempts } from "../stuck-handle.ts";
 import { Mirror } from "./mirror.ts";
 import { type OpenWrite, PossibleState, type Values } from "./possible-state.ts";
@@ -186,12 +187,17 @@ export class TrackedStore {
     await this.write("probe", "probe");
   }
 
-  /** Compares the handle, its watch and the system with the results so far. Returns the state. */
-  async verify(): Promise<Values> {
+  /**
+   * Compares the handle, its watch and the system with the results so far. Returns the state.
+   *
+   * @param hasOpenedInFault Whether the handle comes from an open that a fault has hit.
+   */
+  async verify(hasOpenedInFault = false): Promise<Values> {
     // Read first, because a write can repair a wrong state, or make the store fail and hide it.
     const failure = await this.within(rejection(this.list()), "a list did not settle");
     if (failure?.value instanceof AssertionError) throw failure.value;
     await this.recover();
+    if (hasOpenedInFault) await this.#probe();
     const shown = await this.verifyOpenHandles();
     return this.#follows ? shown : await this.verifyReopened();
   }
@@ -264,6 +270,14 @@ export class TrackedStore {
     }
   }
 
+  /** Each attempt has a resource of its own, because an earlier one's write may arrive late. */
+  #probe(): Promise<void> {
+    return this.#retryOrReopen("the handle did not write, read and delete", () => {
+      const name = this.newName(probeName);
+      return probeStore(this.instance, { when: this.situation, name, lockRule: "CORE-120" });
+    });
+  }
+
   #retryOrReopen<T>(problem: string, call: () => Promise<T>): Promise<T> {
     const started = unblockedNow();
     let needsReopen = false;
@@ -306,7 +320,9 @@ export class TrackedStore {
 
   #valuesOf(resources: readonly Resource[]): Values {
     return new Map(
-      resources.map((each) => [each.ref.name, this.fixtures.valueOf(each) ?? "unreadable"]),
+      resources
+        .filter(({ ref }) => !ref.name.startsWith(probeName))
+        .map((each) => [each.ref.name, this.fixtures.valueOf(each) ?? "unreadable"]),
     );
   }
 }

@@ -42,6 +42,7 @@ export type MessageCounts = Readonly<Record<Direction, number>>;
 export interface TrialResult {
   /** False if the call ended before that message. */
   readonly hasStruck: boolean;
+  readonly hasResolved: boolean;
   readonly messages: MessageCounts;
   /** Whether the handle speaks HTTP, so that the relay can answer it. */
   readonly isHttp: boolean;
@@ -91,9 +92,15 @@ export async function runTrial(store: TrackedStore, trial: Trial): Promise<Trial
   } else if (trial.message !== Infinity) {
     await disconnectAt(store, trial.message, calls.ended);
   }
-  await calls.finish();
+  const hasResolved = await calls.finish();
   const isHttp = relay?.hasSeenHttp === true;
-  return { hasStruck: (await striking) ?? true, messages, isHttp, check: prepared.check };
+  return {
+    hasStruck: (await striking) ?? true,
+    hasResolved,
+    messages,
+    isHttp,
+    check: prepared.check,
+  };
 }
 
 /** The call of a trial, and those beside it. */
@@ -157,8 +164,8 @@ class RunningCalls {
     }
   }
 
-  /** Waits for all calls, and judges their errors. */
-  async finish(): Promise<void> {
+  /** Waits for all calls, and judges their errors. Returns whether the trial's call resolved. */
+  async finish(): Promise<boolean> {
     const store = this.#store;
     const { call, meanwhile } = this.#trial;
     const failure = await store.within(rejection(this.#call), "the call did not settle");
@@ -175,6 +182,7 @@ class RunningCalls {
       const result = await store.within(rejection(other), "a call beside it did not settle");
       if (result !== undefined) this.#judge(result.value);
     }
+    return failure === undefined;
   }
 
   #judge(error: unknown): void {

@@ -226,14 +226,14 @@ async function sessionGuaranteesHold(context: Context): Promise<void> {
 }
 
 async function forPrograms(
-  { seed, full, mayStopEarly, note }: Context,
+  { seed, full }: Context,
   programs: Arbitrary<Program>,
   backends: Stage["backends"],
   checkHistory: (history: readonly Operation[]) => void,
 ): Promise<void> {
   let run = 0;
   const numRuns = full ? 150 : 20;
-  const completed = await assertProperty<[Program, Scheduler]>(
+  await assertProperty<[Program, Scheduler]>(
     [programs, fc.scheduler()],
     async (program, scheduler) => {
       const recorder = new HistoryRecorder();
@@ -241,9 +241,8 @@ async function forPrograms(
       await runProgram(program, scheduler, { backends, refs, recorder });
       checkHistory(recorder.history);
     },
-    { seed, numRuns, timeLimitMs: mayStopEarly ? 10_000 : Infinity },
+    { seed, numRuns },
   );
-  if (completed < numRuns) note(`quick mode ran ${completed} of ${numRuns} random programs`);
 }
 
 /** Fails unless the history is linearizable. */

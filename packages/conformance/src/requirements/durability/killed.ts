@@ -5,6 +5,7 @@ import type { StoreBackend } from "@engenho/sdk";
 import { assertResolves } from "../../checks/assertions.ts";
 import { fixturesOf } from "../../checks/fixtures/fixtures.ts";
 import { plural } from "../../checks/scenarios/plural.ts";
+import { assertStillWorks } from "../../checks/still-works.ts";
 import type { Instance } from "../../stores/check-context.ts";
 import { isQuick } from "../../stores/check-settings.ts";
 import type { Context } from "../../stores/context.ts";
@@ -68,6 +69,7 @@ async function writersAreKilled(context: Context): Promise<void> {
     }
     before = found;
   }
+  await assertStillWorks(store, `after kill ${numRuns}`);
 }
 
 async function killedStoresOpen(context: Context): Promise<void> {
@@ -75,8 +77,10 @@ async function killedStoresOpen(context: Context): Promise<void> {
   const script = scriptOf(context.backend, writes, { acknowledged: 5, turns: 1 });
   const { open } = await context.killed(script);
   const what = "a store whose process was killed";
-  const { backend } = await assertResolves(open(), `opening ${what}`);
-  await assertVerbsWork(backend, `on ${what}`);
+  const store = await assertResolves(open(), `opening ${what}`);
+  if (context.backend !== store.backend) await context.discard();
+  await assertVerbsWork(store.backend, `on ${what}`);
+  await assertStillWorks(store, `on ${what}`);
 }
 
 /** One writer's calls in a round: applies to its own two resources, and an occasional delete. */

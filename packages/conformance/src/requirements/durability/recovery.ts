@@ -91,7 +91,10 @@ async function crashWhileCreating(context: Context): Promise<void> {
     const end = await assertResolves(opening, `opening the store ${what}`);
     assertState(await stateOf(end.backend, what), [new Map()], `the resources ${what}`);
     const write: Write = { verb: "apply", name: "a", value: "new" };
-    await assertAcceptsWrite(end, write, new Map(), what, reopens(context));
+    await assertAcceptsWrite(end, write, new Map(), what, {
+      probes: true,
+      reopens: reopens(context),
+    });
     await end.discard();
   }
   await store.discard();
@@ -121,7 +124,7 @@ async function crashWhileRecovering(context: Context): Promise<void> {
       const allowed = [start, afterWrite(start, write)];
       assertState(await stateOf(end.backend, what), allowed, `the resources ${what}`);
       if (write.verb === "apply" && reopens(context))
-        await assertAcceptsWrite(end, write, start, what, true);
+        await assertAcceptsWrite(end, write, start, what, { probes: true, reopens: true });
       await end.discard();
     }
     await store.discard();

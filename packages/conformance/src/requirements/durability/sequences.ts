@@ -155,6 +155,8 @@ async function crashLargeWrites(context: Context): Promise<void> {
     name: "a",
     value: letter.repeat(longestValue(backend, "a", Math.min(size, room))),
   });
+  // The sequences need every handle.
+  await backend.close();
   await crashSequence(context, "crash", [large("a", 2 ** 20), large("b", 2 ** 20)]);
   if (isQuick(context.size)) return context.note("quick mode tested only the largest body");
   await crashSequence(context, "crash", [large("a", 150_000)]);
@@ -171,28 +173,24 @@ async function crashLargeWrites(context: Context): Promise<void> {
  */
 const lanes = 4;
 
-/** A check that may stop early starts no sequence of several writes after this time. */
-const quickModeLimitMs = 1_000;
+/** Each write on an empty store, and on a store that has the resource which it changes. */
+function isQuickSequence([first, ...rest]: readonly Write[]): boolean {
+  return rest.length === 0 || (rest.length === 1 && first?.verb === "apply" && first.name === "a");
+}
 
 function crashEverySequence(by: CrashHook, maxWrites: (full: boolean) => number): Check {
   const check: Check = async (context) => {
-    const deadline = context.mayStopEarly ? performance.now() + quickModeLimitMs : Infinity;
     const shard = context.part;
-    const shortestFirst = sequences(context.capabilities, maxWrites(context.full))
+    const all = sequences(context.capabilities, maxWrites(context.full));
+    const chosen = isQuick(context.size) && !context.isListed ? all.filter(isQuickSequence) : all;
+    const shortestFirst = chosen
       .toSorted((one, other) => one.length - other.length)
       .filter((_, i) => shard === undefined || i % shards === shard);
-    let completed = 0;
-    await mapConcurrently(
-      shortestFirst,
-      Number.isFinite(context.handles) ? 1 : lanes,
-      async (writes) => {
-        if (writes.length > 1 && performance.now() >= deadline) return;
-        await context.runCase(() => crashSequence(context, by, writes));
-        completed++;
-      },
+    await mapConcurrently(shortestFirst, Number.isFinite(context.handles) ? 1 : lanes, (writes) =>
+      context.runCase(() => crashSequence(context, by, writes)),
     );
-    if (completed < shortestFirst.length)
-      context.note(`quick mode ran ${completed} of ${shortestFirst.length} write sequences`);
+    if (chosen.length < all.length)
+      context.note(`quick mode ran ${chosen.length} of ${all.length} write sequences`);
   };
   return Object.assign(withOwnStores(check), { parts: shards });
 }
@@ -207,7 +205,7 @@ async function crashSequence(
   writes: readonly Write[],
   next?: Write,
 ): Promise<void> {
-  // The context's store, the crashing one and the images after the write also need handles.
+  // A second open, the crashing store and the images after the write also need handles.
   const count = context.handles - 2 - imagesPerPoint(by);
   for (let skip = 0, hasMore = true; hasMore; skip += count) {
     const range = { skip, count };
@@ -240,7 +238,10 @@ async function crashInRange(
   const what = writes.map(nameOf).join(", then ");
   const points = await lastWrite(() => perform(store.backend, last), what);
   // Under a limit there is one sequence at a time, so its images wait for the system side by side.
-  const atOnce = Number.isFinite(range.count) ? lanes : 1;
+  // But there is only one spare handle with which to try the lock of an exclusive store.
+  const probes = writes.length === 1;
+  const triesLock = probes && context.capabilities.sharing === "exclusive";
+  const atOnce = Number.isFinite(range.count) && !triesLock ? lanes : 1;
   await mapConcurrently(points, atOnce, async ({ end, number, isAcknowledged, isClosing }) => {
     const phase = isClosing
       ? "while the store was closing after"
@@ -251,8 +252,9 @@ async function crashInRange(
     const allowed = isAcknowledged ? [after] : between(before, last, context.capabilities);
     assertState(await stateOf(end.backend, when), allowed, `the resources ${when}`);
     // Leftovers that block a write also occur in short sequences, so long ones skip this check.
-    const reopens = writes.length === 1 && context.subject.reopen !== undefined;
-    if (writes.length < 3) await assertAcceptsWrite(end, next ?? last, before, when, reopens);
+    const reopens = probes && context.subject.reopen !== undefined;
+    if (writes.length < 3)
+      await assertAcceptsWrite(end, next ?? last, before, when, { probes, reopens });
     await end.discard();
   });
   await store.discard();

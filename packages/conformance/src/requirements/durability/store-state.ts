@@ -9,6 +9,7 @@ import { assertEqual, assertResolves, fail, rejection } from "../../checks/asser
 import { fixturesOf, type Manifest } from "../../checks/fixtures/fixtures.ts";
 import { snapshotEntry } from "../../checks/fixtures/snapshot-entry.ts";
 import { assertKept } from "../../checks/kept-fields.ts";
+import { assertStillWorks } from "../../checks/still-works.ts";
 import type { Instance } from "../../stores/check-context.ts";
 import { blaming, treatAsResult } from "../../stores/history/suspects.ts";
 
@@ -94,22 +95,28 @@ function snapshotOf(backend: StoreBackend, state: State): Uint8Array {
   return encodeSnapshot(manifests.map(snapshotEntry));
 }
 
-/**
- * Fails unless a crash image accepts this write. It also reopens the image, because a record
- * appended after a torn one is lost only then.
- */
+/** What else to check in a crash image. Each costs an open. */
+interface FurtherChecks {
+  /** Whether to check that the store still does its whole job. */
+  readonly probes: boolean;
+  /** Whether to reopen it, because a record appended after a torn one is lost only then. */
+  readonly reopens: boolean;
+}
+
+/** Fails unless a crash image accepts this write. */
 export async function assertAcceptsWrite(
   end: Instance,
   write: Write,
   before: State,
   when: string,
-  reopens: boolean,
+  { probes, reopens }: FurtherChecks,
 ): Promise<void> {
   const [what, after] = [`a new "${nameOf(write)}" ${when}`, afterWrite(before, write)];
   const writing = perform(end.backend, write);
   const isGone = BackendError.is((await rejection(writing))?.value, "not_found");
   if (write.verb !== "delete" || !isGone) await assertResolves(writing, what);
   assertState(await stateOf(end.backend, what), [after], `the resources after ${what}`);
+  if (probes) await assertStillWorks(end, when);
   if (!reopens) return;
   const again = `on reopening after ${what}`;
   const reopened = await assertResolves(end.reopen(), `reopening after ${what}`);

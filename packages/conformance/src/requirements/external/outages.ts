@@ -1,5 +1,8 @@
 /** External requirements about a handle whose connection breaks while it is idle. */
 
+import { fail } from "../../checks/assertions.ts";
+import { applyNamed } from "../../checks/fixtures/apply-manifests.ts";
+import { fixturesOf } from "../../checks/fixtures/fixtures.ts";
 import {
   applyAll,
   compactLastChange,
@@ -10,6 +13,10 @@ import {
   throughRelay,
   watchAll,
 } from "../../checks/scenarios/index.ts";
+import { type Context, withOwnStores } from "../../stores/context.ts";
+import { currentScope } from "../../stores/leaks/requirement-scope.ts";
+import { settleWithin } from "../../stores/timing/deadline.ts";
+import { withRecoveryTimeout } from "../../stores/timing/result-timeout.ts";
 import { allOf } from "../applicability.ts";
 import { externalMust, externalShould } from "../chapters.ts";
 import { canDisconnect, hasHook, supportsWatch } from "../conditions.ts";
@@ -59,11 +66,36 @@ export const outageRequirements: readonly Requirement[] = [
   externalShould({
     id: "EXT-019",
     title:
-      "If a handle's connections go silent without closing, its watches deliver other clients' changes, reset, or reject with `unavailable` or `timeout`.",
+      "If a handle's connections go silent without closing, its watches deliver other clients' changes, reset, or reject with `unavailable` or `timeout`. No call reports an outage as `internal`.",
     why: "Firewalls and load balancers drop idle connections without telling either end.",
     fix: "Give the Driver a `sync`, which the SDK calls while a watch is idle, or expect heartbeats in `changes`. Throw `unavailable` for a connection that turns out to be closed.",
     appliesTo: allOf(hasHook("endpoint"), supportsWatch),
     cost: "sleeping",
-    check: throughRelay(scenarioNeeding("outside", applyAll(), watchAll(), silenceConnections())),
+    check: throughRelay(
+      withOwnStores(async (context) => {
+        await scenarioNeeding("outside", applyAll(), watchAll(), silenceConnections())(context);
+        await outageIsNotInternal(context);
+      }),
+    ),
   }),
 ];
+
+/** A client may keep its calls waiting until it can connect again. */
+const outageMs = 400;
+
+async function outageIsNotInternal(context: Context): Promise<void> {
+  const store = await context.openAnother();
+  const { backend, relay } = store;
+  const { kind, format } = fixturesOf(backend);
+  store.recordFault("all connections are cut and refused");
+  relay?.block();
+  const calls = Promise.allSettled([
+    applyNamed(backend, "a"),
+    backend.list(kind, "default", format),
+  ]);
+  await settleWithin(calls, outageMs);
+  relay?.restore();
+  await withRecoveryTimeout(calls, "a call during an outage did not settle");
+  const warning = currentScope()?.history?.judgements.notes.get("code");
+  if (warning !== undefined) fail(warning);
+}

@@ -93,7 +93,7 @@ async function rollbacksAreNoticed(context: Context, writes: Writes): Promise<vo
   const start = performance.now();
   for (let probeAt = probeAfterMs; ; await wait(100)) {
     const shown = await namesOrError(backend);
-    if (shown === expected || backend.diagnostics().state === "failed") return;
+    if (shown === expected || backend.diagnostics().state === "failed") break;
     const isMixed = shown.includes("lost-0") && shown.includes("later-");
     if (isMixed && backend.capabilities.reads === "linearizable")
       bindingIf(hasIds, () =>
@@ -116,6 +116,13 @@ async function rollbacksAreNoticed(context: Context, writes: Writes): Promise<vo
           limitMs,
         ),
       );
+  }
+  // A handle that reconnects before the later writes sees a lower position, as in EXT-018.
+  if (writes.later > 0 && reconnect === undefined) {
+    const reason =
+      "nothing was tested, because the handle could reconnect before the new writes: give the subject an endpoint, or let disconnect() block reconnecting";
+    context.note(reason);
+    context.notApplicable(reason);
   }
 }
 

@@ -41,6 +41,7 @@ import { paces } from "../../checks/scenarios/pause.ts";
 import { externalMust } from "../chapters.ts";
 import { canDisconnect } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
+import { withDeletesDuringOpen } from "./deletes-during-open.ts";
 
 export const externalStressRequirements: readonly Requirement[] = [
   externalMust({
@@ -48,86 +49,88 @@ export const externalStressRequirements: readonly Requirement[] = [
     title:
       "All handles of a store converge on the same state, however many handles and other clients write to it.",
     why: "A client whose copy has missed a change undoes other clients' work.",
-    fix: "Check how a newly opened handle joins its initial load to the change stream. No change may fall between them.",
+    fix: "Check how a newly opened handle joins its initial load to the change stream. No change may fall between them. In `load`, leave out a key that was deleted after you listed it.",
     cost: "stress",
     handles: 4,
     reliesOn: ["EXT-008", "CONC-013"],
-    check: stressScenarios({
-      scripts: [
-        [
-          applyAll(),
-          ...paces.flatMap((pace) =>
-            repeat(5, openHandleDuringWrites({ pace, writes: pace === "callbacks" ? 40 : 200 })),
-          ),
+    check: withDeletesDuringOpen(
+      stressScenarios({
+        scripts: [
+          [
+            applyAll(),
+            ...paces.flatMap((pace) =>
+              repeat(5, openHandleDuringWrites({ pace, writes: pace === "callbacks" ? 40 : 200 })),
+            ),
+          ],
+          [
+            applyAll(),
+            watchAll(),
+            openHandleDuringWrites({ writes: 4 }),
+            watchAll(),
+            ...repeat(
+              3,
+              writeThroughAllHandles({ count: 30 }),
+              raceOnRevision({ writers: 4 }),
+              ...repeat(12, raceOnRevision({ writers: 2 })),
+            ),
+            restoreWhileReading({ count: 6 }),
+            verifyAllHandles(),
+            writeRandomly({ times: 30 }),
+            verifyAllHandles(),
+            resumeSavedCursors({ count: 8 }),
+            closeSecondHandle(),
+            applyAll(),
+            verifyAllHandles(),
+          ],
+          [applyAll(), ...firstCallsAfterExternalWrite, watchAll(), changeAndRevertExternally()],
+          [
+            openHandleDuringWrites(),
+            watchAll(),
+            openHandleDuringWrites(),
+            watchAll(),
+            restoreWhileReading({ count: 500 }),
+            verifyAllHandles(),
+            closeFirstHandle(),
+          ],
+          [
+            useLargeBodies({ kiB: 140 }),
+            openHandleDuringWrites(),
+            watchAll(),
+            floodExternally({ count: 20 }),
+            ...repeat(6, raceOnRevision({ writers: 2 })),
+            writeThroughAllHandles({ count: 8 }),
+            openHandleDuringWrites({ writes: 8 }),
+          ],
+          [
+            floodExternally({ count: 20 }),
+            saveListCursors(),
+            watchAll(),
+            floodExternally({ count: 1_100 }),
+            resumeSavedCursors({ count: 2 }),
+            openHandleDuringWrites({ pace: "turns", writes: 100 }),
+            openHandleDuringWrites({ pace: "milliseconds", writes: 200 }),
+            floodExternally({ count: 140 }),
+            restoreLastSnapshot(),
+            verifyAllHandles(),
+          ],
         ],
-        [
-          applyAll(),
-          watchAll(),
-          openHandleDuringWrites({ writes: 4 }),
-          watchAll(),
+        stepPool: [
+          ...randomWrites,
           ...repeat(
             3,
-            writeThroughAllHandles({ count: 30 }),
-            raceOnRevision({ writers: 4 }),
-            ...repeat(12, raceOnRevision({ writers: 2 })),
+            writeExternally({ count: 3 }),
+            openHandleDuringWrites({ writes: 6 }),
+            openRandomWatch(),
           ),
-          restoreWhileReading({ count: 6 }),
-          verifyAllHandles(),
-          writeRandomly({ times: 30 }),
-          verifyAllHandles(),
-          resumeSavedCursors({ count: 8 }),
           closeSecondHandle(),
-          applyAll(),
+          endRandomWatch(),
+          revertAndRecreate(),
+          raceOnRevision({ writers: 6 }),
+          restoreWhileReading({ count: 10 }),
           verifyAllHandles(),
         ],
-        [applyAll(), ...firstCallsAfterExternalWrite, watchAll(), changeAndRevertExternally()],
-        [
-          openHandleDuringWrites(),
-          watchAll(),
-          openHandleDuringWrites(),
-          watchAll(),
-          restoreWhileReading({ count: 500 }),
-          verifyAllHandles(),
-          closeFirstHandle(),
-        ],
-        [
-          useLargeBodies({ kiB: 140 }),
-          openHandleDuringWrites(),
-          watchAll(),
-          floodExternally({ count: 20 }),
-          ...repeat(6, raceOnRevision({ writers: 2 })),
-          writeThroughAllHandles({ count: 8 }),
-          openHandleDuringWrites({ writes: 8 }),
-        ],
-        [
-          floodExternally({ count: 20 }),
-          saveListCursors(),
-          watchAll(),
-          floodExternally({ count: 1_100 }),
-          resumeSavedCursors({ count: 2 }),
-          openHandleDuringWrites({ pace: "turns", writes: 100 }),
-          openHandleDuringWrites({ pace: "milliseconds", writes: 200 }),
-          floodExternally({ count: 140 }),
-          restoreLastSnapshot(),
-          verifyAllHandles(),
-        ],
-      ],
-      stepPool: [
-        ...randomWrites,
-        ...repeat(
-          3,
-          writeExternally({ count: 3 }),
-          openHandleDuringWrites({ writes: 6 }),
-          openRandomWatch(),
-        ),
-        closeSecondHandle(),
-        endRandomWatch(),
-        revertAndRecreate(),
-        raceOnRevision({ writers: 6 }),
-        restoreWhileReading({ count: 10 }),
-        verifyAllHandles(),
-      ],
-    }),
+      }),
+    ),
   }),
   externalMust({
     id: "EXT-014",

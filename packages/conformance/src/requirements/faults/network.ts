@@ -37,9 +37,9 @@ export const networkRequirements: readonly Requirement[] = [
   coreMust({
     id: "CORE-027",
     title:
-      "If the connection breaks or the server answers with an error while a store opens, the open rejects and releases everything, or the handle has every resource.",
+      "If the connection breaks or the server answers with an error while a store opens, the open rejects and releases everything, or the handle has every resource and writes only under its lock, if it needs one.",
     why: "A load that mistakes an error for the end of the data makes resources look deleted.",
-    fix: "Let errors of `load` propagate, including those that end an iteration, and never take an error for a missing object. Close connections and release the lock when opening fails.",
+    fix: "Let errors of `load` propagate, including those that end an iteration, and never take an error for a missing object or for a granted lock. Close connections and release the lock when opening fails.",
     appliesTo: allOf(canDisconnect, outlivesHandle),
     handles: 6,
     cost: "slow",

@@ -15,6 +15,7 @@ import { firstDisagreement } from "./compare.ts";
 import { describeHook } from "./describe-call.ts";
 import { type Disagreement, timeOf } from "./disagreement.ts";
 import { findGap, findHang, findStall } from "./interruptions.ts";
+import { mayMeanExistingKey, mayMeanMissingKey } from "./key-errors.ts";
 import { isFault, Model } from "./model.ts";
 import { type Proof, reduce, rivalOf } from "./reduce.ts";
 import type { ReplayTarget } from "./replay.ts";
@@ -122,13 +123,17 @@ export function prove(
 
 /** Adds what the map would have answered, where clients commonly throw instead. */
 function withRule(model: Model, found: Disagreement): Disagreement {
-  const { method, start, end, target, written = [], expected } = found.call;
+  const { method, start, end, target, written = [], expected, thrown } = found.call;
   const items = target === undefined ? written : [target];
   const states = items.map(({ key }) =>
     model.possible(key, start, end).filter(({ call }) => call?.thrown === undefined),
   );
-  const isMissing = states.some((versions) => versions.every(({ content }) => !content));
-  const exists = states.some((versions) => versions.every(({ content }) => content));
+  const isMissing =
+    mayMeanMissingKey(thrown?.error) &&
+    states.some((versions) => versions.every(({ content }) => !content));
+  const exists =
+    mayMeanExistingKey(thrown?.error) &&
+    states.some((versions) => versions.every(({ content }) => content));
   const rules: Readonly<Record<string, string | false>> = {
     get: isMissing && "if that error means a missing key, return undefined instead",
     read: isMissing && "if that error means a missing key, return undefined instead",

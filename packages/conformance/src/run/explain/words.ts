@@ -2,6 +2,7 @@
 
 import { inspect } from "node:util";
 import { BackendError } from "@engenho/sdk";
+import { differsOnlyInEncoding, otherEncoding } from "../../checks/assertions.ts";
 import { plural } from "../../checks/scenarios/plural.ts";
 import { describeReference } from "../../checks/scenarios/references.ts";
 import { blockBytes, type Content } from "../../stores/driver-calls/content.ts";
@@ -59,6 +60,7 @@ export function describeDifference(found: Content, written: Content): string {
   }
   const [actual, expected] = [found, written].map(({ bytes }) => bytes && Buffer.from(bytes));
   if (actual === undefined || expected === undefined) return sizes;
+  if (differsOnlyInEncoding(actual, expected)) return otherEncoding;
   const inActual = actual.indexOf(expected);
   if (inActual >= 0) return `${sizes}, which contain the right ones from byte ${inActual}`;
   const offset = actual.findIndex((byte, index) => byte !== expected[index]);

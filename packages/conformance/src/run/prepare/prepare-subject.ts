@@ -1,6 +1,12 @@
 /** Opens a subject once to read its backend's name and capabilities. */
 
-import { BackendError, type Capabilities, defaultCapabilities } from "@engenho/sdk";
+import {
+  BackendError,
+  type Capabilities,
+  defaultCapabilities,
+  type TcpEndpoint,
+} from "@engenho/sdk";
+import { refusesConnections } from "../server-monitor.ts";
 import { whyUntestable } from "./untestable.ts";
 import { CannotRunError } from "../../subject/cannot-run-error.ts";
 import { capabilitiesFault } from "./capabilities-fault.ts";
@@ -24,6 +30,8 @@ export interface PreparedSubject {
   readonly capabilities: Capabilities;
   /** Set if the subject's `cutPower` was removed because it is the same function as `crash`. */
   readonly cutPowerIsCrash?: true;
+  /** The subject's `endpoint`, if a server listens there while no store is open. */
+  readonly server?: TcpEndpoint | undefined;
 }
 
 /**
@@ -34,6 +42,17 @@ export async function prepareSubject(
   subject: Subject,
   settings: CheckSettings,
 ): Promise<PreparedSubject> {
+  const running = await runningServer(subject);
+  const prepared = await openFirstStore(subject, settings);
+  // A subject may start its server with its first store.
+  return { ...prepared, server: running ?? (await runningServer(subject)) };
+}
+
+async function runningServer({ endpoint }: Subject): Promise<TcpEndpoint | undefined> {
+  return endpoint === undefined || (await refusesConnections(endpoint)) ? undefined : endpoint;
+}
+
+async function openFirstStore(subject: Subject, settings: CheckSettings): Promise<PreparedSubject> {
   const { timeoutMs, measureSlowness } = settings;
   const calls = new CallLog();
   const stores = new OpenStores(subject, settings, { calls });
@@ -55,7 +74,12 @@ export async function prepareSubject(
       error instanceof CannotRunError
         ? error.message
         : `open() failed: ${whyNotOpen(error, calls)}`;
-    const message = `${safeName(subject.name)}: ${safeText(stores.withoutPaths(reason))}`;
+    const { endpoint } = subject;
+    const isDown = endpoint !== undefined && (await refusesConnections(endpoint));
+    const advice = isDown
+      ? "; its server refuses connections: start it, or correct the address"
+      : "";
+    const message = `${safeName(subject.name)}: ${safeText(stores.withoutPaths(reason))}${advice}`;
     throw new CannotRunError(message, { cause: safeCause(error) });
   } finally {
     await stores.close(timeoutMs);
@@ -71,6 +95,9 @@ function whyNotOpen(error: unknown, calls: CallLog): string {
   if (found === undefined) return message;
   // A BackendError is deliberate, and says what to do.
   if (BackendError.is(found.call.thrown?.error) && found.call.method === "load") return message;
+  // After a wrong read, the SDK's test of conditional writes blames a server that has them.
+  if (BackendError.is(error, "unsupported") && found.call.written === undefined)
+    return found.summary;
   return found.call.thrown === undefined ? `${found.summary}; ${message}` : found.summary;
 }
 

@@ -2,7 +2,7 @@
 
 import { hasProcessGroups, killGroups } from "../../subject/program/process-signals.ts";
 import { currentScope, noteProgress } from "../leaks/requirement-scope.ts";
-import { ExcusedTimeout } from "../skip-signal.ts";
+import { ExcusedTimeout, OtherStoreSignal } from "../skip-signal.ts";
 import { recoveryTimeoutMs } from "../timing/result-timeout.ts";
 import type { FromChild, Refusal, Target, ToChild } from "./messages.ts";
 import { spawnNode } from "./spawn-node.ts";
@@ -51,7 +51,7 @@ const childRemedies: Readonly<Record<Refusal["cause"], string>> = {
   import:
     "the child runs in plain Node, without vitest's aliases, mocks and inject(): keep the subject in a module of its own, and pass an address to it in an environment variable",
   "other-store":
-    "each import of the subject must lead to the same stores, outside the process's memory: create a directory or server only once, and pass its address on in an environment variable",
+    "each import of the subject must lead to the same stores, outside the process's memory, unless DUR-001 is a known failure: create a directory or server only once, and pass its address on in an environment variable",
 };
 
 /** Whether this excuse says that a child process was of no use. */
@@ -142,7 +142,8 @@ export async function startChild<Request, Reply>(
   await stop();
   signal.throwIfAborted();
   const { cause, reason } = refusal;
-  throw new ExcusedTimeout(`${problems[cause]}: ${reason}`, childRemedies[cause]);
+  const Signal = cause === "other-store" ? OtherStoreSignal : ExcusedTimeout;
+  throw new Signal(`${problems[cause]}: ${reason}`, childRemedies[cause]);
 }
 
 /** Node cannot set a limit itself. POSIX counts this one in blocks of 512 bytes. */

@@ -3,7 +3,13 @@
 import { decodeEnvelope, type ResourceRef } from "@engenho/sdk";
 import { tryReading } from "../history/entry-reference.ts";
 import type { Direction } from "../relay/fault.ts";
-import { type CallArguments, type DriverCall, type Handle, keyed } from "./driver-call.ts";
+import {
+  type CallArguments,
+  type DriverCall,
+  type Handle,
+  type Item,
+  keyed,
+} from "./driver-call.ts";
 
 /** Bounds memory. Nearly every bug shows long before. */
 const maxItems = 50_000;
@@ -39,6 +45,8 @@ export class CallRecord {
   readonly runningSql: Set<DriverCall> = new Set();
   /** The last message that the relay lost while only calls of `query` were running. */
   lastLoss: { readonly direction: Direction; readonly calls: readonly DriverCall[] } | undefined;
+  /** Called for each key that the author's code has read or written. */
+  onWork: ((method: string, key: string) => void) | undefined;
   #items = 0;
 
   constructor(original?: CallRecord) {
@@ -91,6 +99,7 @@ export class CallRecord {
   follow<T>(call: DriverCall, invoke: () => T, capture?: (result: Awaited<T>) => void): T {
     const end = (result: Awaited<T>): void => {
       call.end = tick();
+      this.noteWork(call, call.target ?? call.written?.[0]);
       this.capture(call, () => capture?.(result));
     };
     try {
@@ -107,6 +116,10 @@ export class CallRecord {
       this.fail(call, error);
       throw error;
     }
+  }
+
+  noteWork({ handle, method }: DriverCall, item: Item | undefined): void {
+    if (handle !== undefined && item !== undefined) this.onWork?.(method, item.key);
   }
 
   /** Reads a result, which may have any shape. The SDK reports a malformed one. */

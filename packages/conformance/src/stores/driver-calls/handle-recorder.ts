@@ -13,6 +13,7 @@ import type {
 } from "@engenho/sdk";
 import type { ObjectStore } from "@engenho/sdk/object-store";
 import type { SqlSystem } from "@engenho/sdk/sql";
+import { tryReading } from "../history/entry-reference.ts";
 import { type CallRecord, tick } from "./call-record.ts";
 import { contentOf } from "./content.ts";
 import {
@@ -214,6 +215,8 @@ export class HandleRecorder {
     try {
       for await (const entry of entries) {
         this.#addFound(call, entry);
+        const item = tryReading(() => keyed(entry.ref));
+        this.#record.noteWork(call, item);
         yield entry;
       }
       call.end = tick();

@@ -36,6 +36,8 @@ export class CallHistory {
   readonly blockedMs: () => number;
   /** If it is set, it collects the records of all stores, and so keeps them alive. */
   records: CallRecord[] | undefined;
+  /** The latest fault that was injected into a connection or the server. */
+  lastFault: { readonly description: string; readonly time: bigint } | undefined;
   #time = 0;
   #lastActive: StoreHistory | undefined;
   readonly #abandoned = { from: Infinity, to: 0 };
@@ -202,6 +204,11 @@ export class StoreHistory {
       end(error, true);
       throw error;
     }
+  }
+
+  /** Remembers a fault of a connection or the server, in case the server does not survive it. */
+  noteFault(description: string): void {
+    this.#clock.lastFault = { description, time: process.hrtime.bigint() };
   }
 
   /** Runs and records one of the subject's hooks. */

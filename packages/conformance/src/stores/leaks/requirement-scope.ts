@@ -33,6 +33,8 @@ export interface RequirementScope {
   progress: number;
   /** The amount of progress that does not count towards the limit for endless output. */
   excused?: number;
+  /** What its drivers have completed since any other progress. */
+  readonly driverWork: Set<string>;
   /** The calls on its stores, for the trace of a failure. */
   history?: CallHistory;
   /** Unhandled rejections and uncaught exceptions. */
@@ -62,6 +64,7 @@ export function createScope(
     timeoutMs,
     measureSlowness,
     progress: 0,
+    driverWork: new Set(),
     strayErrors: [],
     handles: new Map(),
     ended: false,
@@ -74,7 +77,23 @@ let progressOfAll = 0;
 export function noteProgress(scope: RequirementScope | undefined = currentScope()): void {
   if (scope === undefined) return;
   scope.progress++;
+  if (scope.driverWork.size > 0) scope.driverWork.clear();
   if (!scope.ended && scope.isClosed !== true) progressOfAll++;
+}
+
+/** More than the suite's largest restore needs. It ends a loop that keeps inventing keys. */
+const mostDriverWork = 50_000;
+
+/**
+ * Records that a driver has read or written a key. A repetition is no progress until the backend
+ * has answered, so that a poll or an endless retry cannot prevent the timeout.
+ */
+export function noteDriverWork(scope: RequirementScope, method: string, key: string): void {
+  const work = `${method} ${key}`;
+  if (scope.driverWork.has(work) || scope.driverWork.size >= mostDriverWork) return;
+  scope.driverWork.add(work);
+  scope.progress++;
+  scope.excused = (scope.excused ?? 0) + 1;
 }
 
 /** A count that grows while any check of this process is using its stores. */

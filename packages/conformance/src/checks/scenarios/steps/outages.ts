@@ -1,9 +1,9 @@
 /** Steps that break the handle's connection while other clients go on writing. */
 
 import { BackendError } from "@engenho/sdk";
-import { isOutage, rejection, violate } from "../../assertions.ts";
+import { rejection, violate } from "../../assertions.ts";
 import { feedOf } from "../../../stores/history/fault-judge.ts";
-import { retryUntilRecovered } from "../../outages.ts";
+import { isBrokenConnection, retryUntilRecovered } from "../../outages.ts";
 import { RecoveryAttempts } from "../../stuck-handle.ts";
 import { restores } from "../../fixtures/snapshot-capabilities.ts";
 import { settleWithin } from "../../../stores/timing/deadline.ts";
@@ -287,15 +287,12 @@ function withoutStalls(
   });
 }
 
-/**
- * Each watch must catch up, or reject with `unavailable` or `timeout`. Those that reject are
- * closed.
- */
+/** Each watch must catch up, or report the outage. Those that reject are closed. */
 async function settleAfterOutage({ watches }: Scenario): Promise<void> {
   for (const reader of watches.readers) {
     const failure = await rejection(reader.settleAfterOutage());
     if (failure === undefined) continue;
-    if (!isOutage(failure.value)) throw failure.value;
+    if (!isBrokenConnection(failure.value)) throw failure.value;
     await rejection(watches.end(reader, ["close"]));
   }
   await closeRejectedWatches(watches);
@@ -305,7 +302,7 @@ async function settleAfterOutage({ watches }: Scenario): Promise<void> {
 async function closeRejectedWatches(watches: Watches): Promise<void> {
   await nextTurn();
   for (const reader of watches.readers)
-    if (isOutage(reader.failure)) await rejection(watches.end(reader, ["close"]));
+    if (isBrokenConnection(reader.failure)) await rejection(watches.end(reader, ["close"]));
 }
 
 /** Waits until the handle can list again, and shows what other clients wrote. */

@@ -88,17 +88,12 @@ async function followsItsFiles({ store, state, image }: FilledStore): Promise<bo
  *
  * @param when What happened to that process, for the message of a failure.
  */
-export async function stateAfterChild(
-  context: Context,
-  store: Store,
-  when: string,
-): Promise<State> {
+export async function stateAfterChild(store: Store, when: string): Promise<State> {
   try {
     return await stateOf(await store.reopen(), "after that");
   } catch (error) {
-    // A lock loses no data.
     if (backendErrorIn(error)?.code === "locked")
-      context.notApplicable("the lock of a killed process blocks the store, which DUR-002 tests");
+      violate("DUR-002", `${when}: its lock still blocks the store: ${errorLine(error)}`, error);
     return fail(`${when}: the store can no longer be read: ${errorLine(error)}`, error);
   }
 }

@@ -2,6 +2,7 @@
 
 import { fail } from "../../../checks/assertions.ts";
 import { leastBodyBytes } from "../../../checks/fixtures/fixtures.ts";
+import { assertStillWorks } from "../../../checks/still-works.ts";
 import { isQuick } from "../../../stores/check-settings.ts";
 import type { Context } from "../../../stores/context.ts";
 import { writeUnderLimit } from "../../../stores/files/write-waves.ts";
@@ -47,7 +48,7 @@ async function checkLimit(
 
   const sign = result.refusal === undefined ? "no call failed" : result.refusal;
   const when = `a process wrote while no file could grow beyond ${limit} bytes, as on a full disk`;
-  const found = await stateAfterChild(context, store, when);
+  const found = await stateAfterChild(store, when);
   // A write that was not acknowledged may have happened.
   const happened = waves.flat().filter((write, call) => {
     const value = write.verb === "apply" ? write.value : undefined;
@@ -55,6 +56,7 @@ async function checkLimit(
   });
   const loss = lossIn(found, happened.reduce<State>(afterWrite, state));
   if (loss !== undefined) fail(`${when}: ${loss} (${withoutMark(store, sign)})`);
+  await assertStillWorks(store, when);
   return result.refusal !== undefined;
 }
 

@@ -1,6 +1,7 @@
 /** DUR-026: a kill at each change of a store's files, from its open to its close. */
 
 import { fail } from "../../../checks/assertions.ts";
+import { assertStillWorks } from "../../../checks/still-works.ts";
 import { isQuick } from "../../../stores/check-settings.ts";
 import type { Context } from "../../../stores/context.ts";
 import type { KillImage, Lifecycle } from "../../../stores/files/messages.ts";
@@ -66,11 +67,13 @@ async function checkLifecycle(
     const { phase, acknowledged } = kill;
     const when = withoutMark(store, describeKill(kill, plan));
     await store.replaceFiles(kill.image, "as the kill left them");
-    const found = await stateAfterChild(context, store, when);
+    const found = await stateAfterChild(store, when);
     const loss = lossIn(found, stateAfter(acknowledged));
     const hasNextWrite =
       phase === "write" && lossIn(found, stateAfter(acknowledged + 1)) === undefined;
     if (loss !== undefined && !hasNextWrite) fail(`${when}: ${loss}`);
+    // A lock or a temporary file may block only the resource of the interrupted write.
+    await assertStillWorks(store, when, writes[acknowledged]?.name);
     if (phase === "write") crashed = { store, state: found, image: kill.image };
   }
   if (error !== undefined) {

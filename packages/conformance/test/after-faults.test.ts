@@ -1,0 +1,146 @@
+/** A quick run finds what a fault leaves broken, and gives one finding one severity. */
+
+import { BackendError } from "@engenho/sdk";
+import { afterEach, describe, expect, test, vi } from "vitest";
+import { remoteSubject } from "../mutants/subjects/remote/subject.ts";
+import { requirements, runSuite, type Subject } from "../src/index.ts";
+import { withDeletesDuringOpen } from "../src/requirements/external/deletes-during-open.ts";
+import guardFile from "./fixtures/killed/guard-file.ts";
+import { durableMemory } from "./support/durable-memory.ts";
+import { runAll, runOne } from "./support/fake-backend.ts";
+
+afterEach(() => void vi.unstubAllEnvs());
+
+const passed = /^passed$/;
+
+async function quickResult(id: string, subject: Subject): Promise<string | undefined> {
+  const [result] = (await runAll(requirements, subject, { ids: [id], quick: true })).requirements;
+  return result?.message ?? result?.status;
+}
+
+test.each([
+  ["leaves it", /guard.*the next apply.*EEXIST/],
+  ["leaves that of one resource", /guard.*the next apply.*EEXIST/],
+  ["refuses to open", /its lock still blocks the store/],
+  ["removes it", passed],
+])("a store that finds a stale lock file and %s", async (habit, result) => {
+  vi.stubEnv("GUARD", habit);
+  expect(await quickResult("DUR-026", guardFile)).toMatch(result);
+});
+
+test.each(["DUR-002", "DUR-008"])("%s finds a store that recovers without its lock", async (id) => {
+  const correct = durableMemory({ sharing: "exclusive" });
+  const recovered = new Set<string>();
+  const unlocked: Subject = {
+    ...correct,
+    crash(context, survivor) {
+      recovered.add(survivor.directory);
+      return correct.crash?.(context, survivor) ?? correct.open(survivor);
+    },
+    reopen: (context) =>
+      correct.open(context).catch((error: unknown) => {
+        if (!recovered.has(context.directory)) throw error;
+        return durableMemory().open(context);
+      }),
+  };
+  expect(await quickResult(id, unlocked)).toMatch(/a second handle opened the exclusive store/);
+  expect(await quickResult(id, correct)).toMatch(passed);
+});
+
+test.each([
+  ["ignores", /a second handle opened the exclusive store/],
+  ["reports", passed],
+])("a driver that %s a connection error while it takes its lock", async (habit, result) => {
+  const subject = remoteSubject({ isExclusive: true, hasEndpoint: true }, (inner) => {
+    let isFenced = true;
+    return {
+      async lock() {
+        // More requests than a quick run samples of other calls.
+        for (let request = 0; request < 6; request++) await inner.readPosition();
+        await inner.lock().catch((error: unknown) => {
+          if (habit === "reports" || BackendError.is(error, "locked")) throw error;
+          isFenced = false;
+        });
+      },
+      commit: (transaction) => inner.commit({ ...transaction, isFenced }),
+    };
+  });
+  expect(await quickResult("CORE-027", subject)).toMatch(result);
+});
+
+describe.each([true, false])("a key vanishes during a load (endpoint: %s)", (hasEndpoint) => {
+  test.each([
+    ["throws", /another handle deleted resources should have resolved/],
+    ["stops", /list after an open .* another handle deleted resources/],
+    ["goes on", passed],
+  ])("and the load %s", async (habit, result) => {
+    const subject = remoteSubject({ hasEndpoint }, (inner, { api }) => ({
+      async readRows() {
+        const rows = [];
+        for (const { key } of await inner.readRows()) {
+          const [row] = await api.range(key, "", 1);
+          if (row?.key === key) rows.push(row);
+          else if (habit === "throws") throw new Error("the value is null");
+          else if (habit === "stops") break;
+        }
+        return rows;
+      },
+    }));
+    // The random scenario before this case can also meet the bug, by luck.
+    const report = await runOne(
+      withDeletesDuringOpen(async () => {}),
+      subject,
+      { quick: true },
+    );
+    expect(report.message ?? report.status).toMatch(result);
+    expect((await quickResult("EXT-013", subject)) === "passed").toBe(result === passed);
+  });
+});
+
+test("an outage that is reported as internal fails only EXT-019, whichever check meets it", async () => {
+  const subject = remoteSubject(
+    {
+      hasEndpoint: true,
+      feedTimeoutMs: 2_000,
+    },
+    (inner) => {
+      let connection = inner.connection();
+      return {
+        // Like a pool, it learns of a broken connection only when it next uses it.
+        async sync() {
+          const wasBroken = connection.isClosed;
+          connection = inner.connection();
+          if (wasBroken) throw new Error("Connection is closed");
+          return await inner.sync();
+        },
+        commit: (transaction) =>
+          inner.commit(transaction).catch(() => Promise.reject(new Error("Connection is closed"))),
+      };
+    },
+  );
+  const ids = ["EXT-017", "EXT-019"];
+  const report = await runSuite([subject], requirements, {
+    ids,
+    quick: true,
+    repeatFailures: false,
+  });
+  const advice = expect.stringContaining('throw "unavailable"');
+  expect(report.subjects[0]?.requirements).toMatchObject([
+    { status: "passed", warnings: [advice] },
+    { status: "failed", level: "SHOULD", message: advice },
+  ]);
+  expect(report.exitStatus).toBe(0);
+});
+
+test("EXT-021 does not pass if the handle could reconnect before its case was set up", async () => {
+  const inner = remoteSubject();
+  const subject: Subject = {
+    ...inner,
+    async disconnect(context) {
+      const reconnect = await inner.disconnect?.(context);
+      await reconnect?.();
+    },
+  };
+  const { notApplicableReasons } = await runAll(requirements, subject, { ids: ["EXT-021"] });
+  expect(notApplicableReasons?.["EXT-021"]).toContain("nothing was tested");
+});
