@@ -32,7 +32,7 @@ const read = (path: string): string => readFileSync(join(place, path), "utf8");
 async function init(start: string, directory = ".") {
   await runHere(["init", join(place, directory), "--name=new", "--from", start]);
   const workflow = read(join(directory, ".github/workflows/conformance.yml"));
-  const [job = "", ...steps] = workflow.split(/^ {6}- /m);
+  const [job = "", ...steps] = workflow.replaceAll(/^ *#.*\n/gm, "").split(/^ {6}- /m);
   const stepWith = (text: string): string => steps.find((step) => step.includes(text)) ?? "";
   return {
     job,

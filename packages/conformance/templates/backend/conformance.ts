@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { pluginSubject, type Subject } from "@engenho/conformance";
 import { plugin } from "./src/plugin.ts";
 
-const address = `my-backend:${join(tmpdir(), "my-backend")}`;
+const address = process.env["TEST_ADDRESS"] ?? `my-backend:${join(tmpdir(), "my-backend")}`;
 
 const subject: Subject = {
   ...(await pluginSubject(plugin, address)),

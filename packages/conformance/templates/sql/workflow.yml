@@ -41,6 +41,10 @@ jobs:
         # that is the suite, which then writes its report.
         # GitHub sets CI=true, which would select the much longer --full.
         run: exec node_modules/.bin/conformance ./conformance.ts --workers auto --no-full --report reports
+      # That run tests one address. Add a step like this for each option and kind of server that you support.
+      # - run: npx conformance ./conformance.ts --smoke
+      #   env:
+      #     TEST_ADDRESS: my-backend://127.0.0.1/test?option=value
       - name: Show the summary
         if: always()
         run: if [ -f reports/conformance.md ]; then cat reports/conformance.md >> "$GITHUB_STEP_SUMMARY"; fi
