@@ -69,7 +69,15 @@ for (const { name, plugin, server } of systems) {
       const backup = await backUp("newer");
       await put(store, "a", "later");
       await backup.headOverNewerEntries();
-      await expect(open("newer")).rejects.toThrow(/newer than the store's last write/);
+      const error = await open("newer").then(String, String);
+      expect(error).toMatch(/newer than the store's last write/);
+
+      // A dump without a transaction looks the same, and may be the only backup.
+      await sql(/UPDATE .*'/.exec(error)?.[0] ?? "no statement");
+      await using accepted = await open("newer");
+      await put(accepted, "b");
+      await using reopened = await open("newer");
+      expect(await names(reopened)).toEqual(["a", "b"]);
     });
 
     test("so is one whose entries have arrived before its row", async () => {

@@ -42,8 +42,10 @@ export class WholeStore {
   async checkLoad(session: Session, head: LogHead, entries: readonly StoredEntry[]): Promise<void> {
     const newer = entries.filter(({ revision }) => !isOlder(revision, head.position));
     const loaded = { position: head.position, olderEntries: entries.length - newer.length };
-    // Both are normal if others have written during the load.
-    if (newer.length > 0) await this.#checkNewer(session, newer);
+    // Both are normal if others have written during the load. An operator accepts either by
+    // removing the count.
+    if (newer.length > 0 && entryCountOf(head.commitId) !== undefined)
+      await this.#checkNewer(session, newer);
     if (loaded.olderEntries !== (entryCountOf(head.commitId) ?? loaded.olderEntries)) {
       const { total, older, recorded = total } = await this.#count(session, loaded, head);
       if (total !== recorded) throw this.#mismatch(total, recorded);
@@ -92,7 +94,7 @@ export class WholeStore {
     const isAhead = ({ revision }: StoredEntry): boolean =>
       revision !== undefined && /^\d+-/.test(revision) && positionOf(revision) > position;
     if (entries.some(isAhead))
-      throw restoring("some entries are newer than the store's last write");
+      throw this.#refusal("some entries are newer than the store's last write");
   }
 
   /** One statement, so that the counts and the head belong to the same instant. */
@@ -116,11 +118,15 @@ export class WholeStore {
   }
 
   #mismatch(total: number, recorded: number): Error {
-    const accept = `UPDATE engenho_sql_stores SET commit_id = SUBSTR(commit_id, 1, 24) WHERE store_id = '${this.#store.id}'`;
     const problem =
       total < recorded
         ? `the database has only ${total} of the store's ${recorded} entries`
         : `the database has ${total} entries of a store that had ${recorded} at its last write`;
+    return this.#refusal(problem);
+  }
+
+  #refusal(problem: string): Error {
+    const accept = `UPDATE engenho_sql_stores SET commit_id = SUBSTR(commit_id, 1, 24) WHERE store_id = '${this.#store.id}'`;
     return unavailable(
       `${problem}: finish the restore of its backup; only if that has finished, or if you have changed the entries in SQL, run ${accept}`,
     );
