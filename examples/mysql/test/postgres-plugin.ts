@@ -7,6 +7,7 @@ export const plugin: SqlPlugin = createSqlPlugin({
   ...postgresDialect,
   scheme: "pg",
   supportsTls: true,
+  supportsValues: true, // keeps manifests out of the server's log
   async connect({ openSocket, host, port, user, password, database, tls }) {
     const socket = openSocket();
     const db = new Client({
@@ -22,7 +23,7 @@ export const plugin: SqlPlugin = createSqlPlugin({
     db.on("error", () => {}); // the next statement fails too
     await db.connect();
     return {
-      query: async (sql) => (await db.query(sql)).rows, // the values are in the text
+      query: async (sql, values) => (await db.query(sql, values)).rows,
       close: () => db.end(),
     };
   },

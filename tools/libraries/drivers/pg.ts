@@ -6,13 +6,14 @@ import { Client } from "pg";
 export const plugin: SqlPlugin = createSqlPlugin({
   ...postgresDialect,
   scheme: "pg",
+  supportsValues: true,
   async connect({ host, port, user, password, database, signal }) {
     const db = new Client({ host, port, user, password, database });
     db.on("error", () => {}); // the next statement fails too
     signal.addEventListener("abort", () => db.connection.stream.destroy());
     await db.connect();
     return {
-      query: async (sql) => (await db.query(sql)).rows,
+      query: async (sql, values) => (await db.query(sql, values)).rows,
       close: () => db.end(),
     };
   },

@@ -6,6 +6,7 @@ import postgres from "postgres";
 export const plugin: SqlPlugin = createSqlPlugin({
   ...postgresDialect,
   scheme: "pg",
+  supportsValues: true,
   async connect({ host, port, user, password, database, signal }) {
     const pool = postgres({ host, port, user, password, database, max: 1, onnotice() {} });
     const end = (): Promise<void> => pool.end({ timeout: 0 });
@@ -13,7 +14,7 @@ export const plugin: SqlPlugin = createSqlPlugin({
     // The pool itself would continue a transaction on a new connection.
     const connection = await pool.reserve();
     return {
-      query: async (sql) => [...(await connection.unsafe(sql))],
+      query: async (sql, values) => [...(await connection.unsafe(sql, values as Buffer[]))],
       close: end,
     };
   },

@@ -4,7 +4,10 @@ import type { Settings } from "./address.ts";
 import type { SqlSystem, SqlValue } from "./sql-system.ts";
 
 /** The members of a `SqlSystem` that describe the server, and not the client library. */
-export type SqlDialect = Omit<SqlSystem, "scheme" | "connect" | "supportsTls" | "parameters">;
+export type SqlDialect = Omit<
+  SqlSystem,
+  "scheme" | "connect" | "supportsTls" | "supportsValues" | "parameters"
+>;
 
 /** A connection that has just logged in. */
 export interface NewSession {
@@ -20,6 +23,15 @@ export interface DialectRules {
   begin(settings: Settings): string;
   /** Set if values must be part of a statement's text. A request can then have many statements. */
   readonly literal?: (value: SqlValue) => string;
+  /** With `literal`: how bytes stay out of a statement's text, if the system supports values. */
+  readonly bytes?: {
+    /** The placeholder for a value. Indexes start at 0. */
+    parameter(index: number): string;
+    /** An expression that keeps the bytes of its `?` in a variable, until the transaction ends. */
+    setVariable(index: number): string;
+    /** An expression for those bytes. */
+    variable(index: number): string;
+  };
   /** Values of an error's `code` or `errno` when a wait for a lock has reached its limit. */
   readonly lockTimeouts: readonly (string | number)[];
   /** By error code, replacements for messages whose advice an address cannot follow. */

@@ -16,7 +16,8 @@ import type { SqlValue } from "./sql-system.ts";
  * Describes PostgreSQL, for any client library. Spread it into the argument of `createSqlPlugin`.
  * The default port is 5432, and the password comes from `PGPASSWORD`.
  *
- * `query` gets no values, and its text may have several statements. Send it as one simple query.
+ * If `query` gets no values, its text may have several statements: send it as one simple query. Set
+ * `supportsValues`, and send any values as parameters, to keep manifests out of the server's log.
  */
 export const postgresDialect: SqlDialect = defineDialect(
   {
@@ -45,7 +46,18 @@ export const postgresDialect: SqlDialect = defineDialect(
       full: ["53100"], // disk_full
     },
   },
-  { setUp: awaitTables, begin, literal, lockTimeouts: ["55P03"] },
+  {
+    setUp: awaitTables,
+    begin,
+    literal,
+    bytes: {
+      parameter: (index) => `$${index + 1}`,
+      // set_config returns the value, which the client does not need.
+      setVariable: (index) => `set_config('engenho.v${index}', encode(?, 'base64'), true) IS NULL`,
+      variable: (index) => `decode(current_setting('engenho.v${index}'), 'base64')`,
+    },
+    lockTimeouts: ["55P03"],
+  },
 );
 
 /**

@@ -1,5 +1,6 @@
 /** One connection through the author's client, from its login to its first failure. */
 
+import type { Buffer } from "node:buffer";
 import { connect, type Socket } from "node:net";
 import { clearImmediate, setImmediate } from "node:timers";
 import { orReason } from "../backend/async/unless-aborted.ts";
@@ -7,7 +8,7 @@ import { BackendError } from "../contract/index.ts";
 import type { Settings } from "./address.ts";
 import { type DialectRules, longestMs, rulesOf } from "./dialect.ts";
 import { pluginBug, SqlError, unavailable } from "./errors.ts";
-import { requestBytes } from "./parts.ts";
+import { partsOf, requestBytes } from "./parts.ts";
 import { checkPrimary, primaryColumn, type Row } from "./rows.ts";
 import type { SqlConnection, SqlLogin, SqlSystem, SqlValue } from "./sql-system.ts";
 
@@ -27,10 +28,15 @@ export class Session {
   #socket: Socket | undefined;
   /** Statements that will share the next request. */
   #queued = { text: "", extraMs: 0 };
+  /** Undefined if bytes are sent like any other value. */
+  readonly #bytes: DialectRules["bytes"];
+  /** The expressions for the bytes that this transaction has uploaded. */
+  #uploaded = new WeakMap<Buffer, string>();
 
   constructor(system: SqlSystem, settings: Settings) {
     this.#system = system;
     this.#rules = rulesOf(system);
+    this.#bytes = system.supportsValues === true ? this.#rules.bytes : undefined;
     this.#settings = settings;
   }
 
@@ -71,21 +77,41 @@ export class Session {
   }
 
   async begin(): Promise<void> {
+    this.#uploaded = new WeakMap();
     await this.queue(this.#rules.begin(this.#settings));
+  }
+
+  /**
+   * Sends bytes ahead, so that the transaction's statements with these buffers need no parameters.
+   * Call it before taking a lock, which a client that vanishes amid parameters would keep.
+   */
+  async upload(buffers: readonly Buffer[]): Promise<void> {
+    const rules = this.#bytes;
+    if (rules === undefined) return;
+    const numbered = buffers.map((buffer, index) => ({ buffer, index }));
+    for (const { items, bytes } of partsOf(requestBytes, numbered, ({ buffer }) => buffer.length)) {
+      const columns = items.map(({ index }) => rules.setVariable(index));
+      const values = items.map(({ buffer }) => buffer);
+      await this.execute(`SELECT ${columns.join(", ")}`, values, transferMs(bytes));
+      for (const { buffer, index } of items) this.#uploaded.set(buffer, rules.variable(index));
+    }
   }
 
   /** @param extraMs How much longer than the address's timeout the statement may take. */
   async execute(sql: string, values: SqlValue[] = [], extraMs = 0): Promise<unknown> {
     await this.flush();
-    return this.canQueue
-      ? await this.#send(this.#withLiterals(sql, values), [], extraMs)
-      : await this.#send(sql, values, extraMs);
+    const { statement, parameters } = this.#withLiterals(sql, values);
+    return await this.#send(statement, parameters, extraMs);
   }
 
   /** Like `execute`, but the statement may wait for the next call, which then reports its error. */
   async queue(sql: string, values: SqlValue[] = [], extraMs = 0): Promise<void> {
-    if (!this.canQueue) return void (await this.#send(sql, values, extraMs));
-    const statement = this.#withLiterals(sql, values);
+    const { statement, parameters } = this.#withLiterals(sql, values);
+    if (!this.canQueue || parameters.length > 0) {
+      await this.flush();
+      await this.#send(statement, parameters, extraMs);
+      return;
+    }
     if (this.#queued.text.length + statement.length > requestBytes) await this.flush();
     this.#queued.text += `${statement};\n`;
     this.#queued.extraMs += extraMs;
@@ -114,11 +140,20 @@ export class Session {
     setImmediate(() => this.#socket?.destroy());
   }
 
-  #withLiterals(sql: string, values: readonly SqlValue[]): string {
+  #withLiterals(sql: string, values: SqlValue[]): { statement: string; parameters: SqlValue[] } {
     const { literal } = this.#rules;
-    if (literal === undefined || values.length === 0) return sql;
+    if (literal === undefined || values.length === 0) return { statement: sql, parameters: values };
+    const parameters: SqlValue[] = [];
     let index = 0;
-    return sql.replaceAll("?", () => literal(values[index++] ?? null));
+    const statement = sql.replaceAll("?", () => {
+      const value = values[index++] ?? null;
+      if (this.#bytes === undefined || !(value instanceof Uint8Array)) return literal(value);
+      const uploaded = this.#uploaded.get(value);
+      if (uploaded !== undefined) return uploaded;
+      parameters.push(value);
+      return this.#bytes.parameter(parameters.length - 1);
+    });
+    return { statement, parameters };
   }
 
   #send(sql: string, values: SqlValue[], extraMs: number): Promise<unknown> {

@@ -22,6 +22,12 @@ export interface SqlSystem<Parameters extends object = object> {
    * TLS is refused before a password is sent.
    */
   readonly supportsTls?: boolean;
+  /**
+   * With `postgresDialect`, set it if `query` passes its `values` to the server as the parameters
+   * `$1`, `$2` and so on. Default: false, and manifests are then part of a statement's text, which
+   * the server logs if the statement fails.
+   */
+  readonly supportsValues?: boolean;
   /** Opens one connection and logs in. It must not be a pool, reconnect, or resend a statement. */
   connect(login: SqlLogin<Parameters>): Promise<SqlConnection>;
   /**
@@ -100,7 +106,7 @@ export interface SqlConnection {
   /**
    * Runs a statement, which has a `?` for each value. For a `SELECT`, returns an array with an
    * object for each row, keyed by column name. Other results are ignored. With `mysqlDialect`,
-   * `SHOW` returns rows too. With `postgresDialect`, the values are already in the text.
+   * `SHOW` returns rows too. For `postgresDialect`, see {@link SqlSystem.supportsValues}.
    */
   query(sql: string, values: SqlValue[]): Promise<unknown>;
   /** Logs out. It may be called during a statement. The SDK neither waits nor reports a failure. */

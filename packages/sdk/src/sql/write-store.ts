@@ -1,5 +1,6 @@
 /** The statements of a batch and of a restore. Each function runs inside one transaction. */
 
+import type { Buffer } from "node:buffer";
 import type { BatchedWrite, StoredEntry, Written } from "../backend/index.ts";
 import type { Revision } from "../contract/index.ts";
 import { lockHead, positionAfter, type Store, updateHead } from "./head.ts";
@@ -21,7 +22,12 @@ export async function writeBatch(
   whole: WholeStore,
   batch: readonly BatchedWrite[],
 ): Promise<readonly (Written | "conflict")[]> {
-  const writes = batch.map((write) => ({ ...write, ...namesOf(write) }));
+  const writes = batch.map((write) => ({
+    ...write,
+    ...namesOf(write),
+    envelope: write.entry === undefined ? null : bufferOf(write.entry.envelope),
+  }));
+  await session.upload(writes.map(({ envelope }) => envelope).filter((bytes) => bytes !== null));
   const before = await lockHead(session, store);
   const stored = await findEntries(
     session,
@@ -48,7 +54,7 @@ export async function writeBatch(
   let replacedBytes = 0n;
   let head = before;
   for (const write of writes) {
-    const { id, key, entry } = write;
+    const { id, key, envelope } = write;
     const found = stored.get(id);
     if (!accepted.has(write)) {
       if (found !== undefined) whole.conflicted(found.revision);
@@ -58,11 +64,10 @@ export async function writeBatch(
     const { position: previous, commitId: previousCommitId, loggedBytes } = head;
     const position = positionAfter(previous);
     const revision = revisionOf(position, commitId);
-    const envelope = entry === undefined ? null : bufferOf(entry.envelope);
     const replaced = found !== undefined;
     if (replaced) replacedIds.push(id);
     replacedBytes += found?.bytes ?? 0n;
-    if (entry !== undefined) entryRows.push(entryRow({ id, key }, revision, entry));
+    if (envelope !== null) entryRows.push(entryRow({ id, key }, revision, envelope));
     logRows.push([position, commitId, previous, previousCommitId, loggedBytes, now, key, envelope]);
     results.push({ position, commitId, previous, previousCommitId, revision, replaced });
     const size = BigInt(rowBytes + key.length + (envelope?.length ?? 0));
@@ -104,7 +109,7 @@ export async function replaceStore(
     await session.queue(`DELETE FROM ${table} WHERE store_id = ?`, [store.id], extraMs);
   // In parts, so that hashing the names of a large store does not keep the transaction idle.
   for (const { items } of partsOf(requestBytes, entries, ({ envelope }) => envelope.length)) {
-    const rows = items.map((entry) => entryRow(namesOf(entry), revision, entry));
+    const rows = items.map((entry) => entryRow(namesOf(entry), revision, bufferOf(entry.envelope)));
     await insert(session, store, "engenho_sql_entries", rows);
   }
   await updateHead(session, store, { ...head, ...written });
@@ -122,8 +127,8 @@ function namesOf({ ref }: BatchedWrite | StoredEntry): Names {
   return { id: idOf(key), key };
 }
 
-function entryRow({ id, key }: Names, revision: Revision, { envelope }: StoredEntry): SqlValue[] {
-  return [id, key, revision, BigInt(envelope.length), bufferOf(envelope)];
+function entryRow({ id, key }: Names, revision: Revision, envelope: Buffer): SqlValue[] {
+  return [id, key, revision, BigInt(envelope.length), envelope];
 }
 
 async function findEntries(
