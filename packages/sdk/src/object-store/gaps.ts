@@ -33,6 +33,8 @@ export function gapError(missing: number, later: number): BackendError {
 export async function removeFromGap(requests: Requests, commit: StoredRecord): Promise<boolean> {
   const { position, id } = commit;
   const listing = new Listing(await requests.list(""));
+  // A clean-up removes commits in any order, and a checkpoint stands for them.
+  if (listing.floor >= position) return false;
   if (listing.last <= position && !listing.hasGapBefore(position)) return false;
   const key = commitKey(position);
   const own = await requests.get(key);

@@ -175,3 +175,22 @@ test("any loss before a surviving commit is reported, until the objects are put 
   await fc.assert(property, { numRuns: process.env["SOAK"] === "true" ? 3_000 : 50 });
   expect(Math.min(...Object.values(seen))).toBeGreaterThan(0);
 });
+
+test("a clean-up that removes a later commit first is no rollback", async () => {
+  const bucket = new SimulatedBucket();
+  await using writer = await fill(bucket, 1, 1, async ({ key, method }, send) => {
+    const result = send();
+    if (method !== "create" || key !== commitKey(2)) return result;
+    const own = bucket.objects.get(key);
+    assert(own);
+    const other = await bucket.open(undefined, { purge: true });
+    await other.apply("native", body("n03"));
+    await other.close();
+    // As if the removal of this commit were still on its way.
+    bucket.objects.set(key, own);
+    return result;
+  });
+  await writer.apply("native", body("n02"));
+  expect(await namesIn(writer)).toEqual(namesUpTo(3));
+  expect(writer.diagnostics().feed).not.toHaveProperty("rollbacks");
+});
