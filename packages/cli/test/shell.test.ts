@@ -82,7 +82,7 @@ test.for([
   expect(status, stderr).toBe(expected);
 });
 
-test("engenho test leaves no earlier report if it refuses a cluster file", async () => {
+test("engenho test removes no file if it refuses a cluster file", async () => {
   const report = await fileWith("conformance.xml", "<testsuites/>");
   const args = ["test", await fileWith("cluster.yaml", "faces: ["), "--report", dirname(report)];
   const { status } = spawnSync(process.execPath, [
@@ -90,5 +90,5 @@ test("engenho test leaves no earlier report if it refuses a cluster file", async
     ...args,
   ]);
   expect(status).not.toBe(0);
-  expect(existsSync(report)).toBe(false);
+  expect(existsSync(report)).toBe(true);
 });

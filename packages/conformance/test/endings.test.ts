@@ -266,13 +266,19 @@ test("after a signal, the report is written before the stores are removed", asyn
   expect(JSON.parse(read("conformance.json"))).toMatchObject({ exitStatus: 143 });
 });
 
-test.for<[string, Run]>([
-  ["a killed command", { does: "killed" }],
-  ["an invalid option", { args: "--known-failure CORE-999" }],
-])("%s leaves no earlier report", async ([, how]) => {
-  expect((await run(how)).status).not.toBe(0);
+test("a killed command leaves no earlier report", async () => {
+  expect((await run({ does: "killed" })).status).not.toBe(0);
   expect(readdirSync(directory)).toEqual(["notes.md"]);
 });
+
+test.for(["--formats json", "--known-failure CORE-999"])(
+  "the refused option %s changes no file",
+  async (args) => {
+    const before = filesOf().map(read);
+    expect((await run({ args })).status).toBe(2);
+    expect(filesOf().map(read)).toEqual(before);
+  },
+);
 
 test.for(["--list", "--format junit"])("%s leaves the other files alone", async (args) => {
   expect((await run({ args })).status).toBe(0);

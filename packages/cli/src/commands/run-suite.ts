@@ -45,10 +45,7 @@ export const runSuite: Command = {
     }
     const main = fileURLToPath(import.meta.resolve(suitePackage));
     const program = join(dirname(main), `cli/bin${extname(main)}`);
-    const { args, env } = await withMixes(values, environment).catch(async (error: unknown) => {
-      await removeEarlierReports(program, values, environment);
-      throw error;
-    });
+    const { args, env } = await withMixes(values, environment);
     // The suite needs its own process, because it handles signals and uncaught errors and calls
     // exit.
     const child = spawn(process.execPath, [...process.execArgv, program, ...args], {
@@ -74,37 +71,12 @@ async function refusesOptions(
   env: NodeJS.ProcessEnv,
 ): Promise<boolean> {
   const options = args.includes("--") ? args.slice(0, args.indexOf("--")) : args;
-  return (await quietStatus(program, [...options, "--help"], env)) === 2;
-}
-
-/**
- * A refused cluster file must not leave a passing report. Without a subject, the suite removes the
- * files that these options name, and runs nothing.
- */
-async function removeEarlierReports(
-  program: string,
-  args: readonly string[],
-  env: NodeJS.ProcessEnv,
-): Promise<void> {
-  const options = args.filter(
-    (arg, index) =>
-      /^(?:--(?:report|format|list|remove-kept|version|help)|-h)(?:=|$)/.test(arg) ||
-      /^--(?:report|format)$/.test(args[index - 1] ?? ""),
-  );
-  if (options.length > 0) await quietStatus(program, options, env);
-}
-
-async function quietStatus(
-  program: string,
-  args: readonly string[],
-  env: NodeJS.ProcessEnv,
-): Promise<unknown> {
-  const child = spawn(process.execPath, [...process.execArgv, program, ...args], {
+  const child = spawn(process.execPath, [...process.execArgv, program, ...options, "--help"], {
     stdio: "ignore",
     env,
   });
   const [status] = await once(child, "exit");
-  return status;
+  return status === 2;
 }
 
 /** The suite cannot read cluster files, so each becomes an address of a plugin that can. */

@@ -4,13 +4,6 @@
  * rest.
  */
 
-// First of all, because the command may be refused or killed while it loads. A runtime that cannot
-// even do this is refused below.
-await import("./earlier-reports.ts").then(
-  ({ removeEarlierReports }) => removeEarlierReports(process.argv.slice(2)),
-  () => {},
-);
-
 const [major = 0, minor = 0] = process.versions.node.split(".").map(Number);
 
 // Both claim a version of Node, but lack the module hooks that load subjects.

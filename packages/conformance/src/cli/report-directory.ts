@@ -35,3 +35,14 @@ export function reportError(cause: unknown): CannotRunError {
     cause,
   });
 }
+
+/** Removes as many of these files as it can. */
+export function removeReports(directory: string, names: readonly string[]): void {
+  for (const name of names) {
+    try {
+      rmSync(join(directory, name), { force: true });
+    } catch {
+      // The caller reports why the directory cannot be written.
+    }
+  }
+}

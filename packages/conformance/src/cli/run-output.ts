@@ -10,9 +10,8 @@ import { errorLine } from "../subject/error-line.ts";
 import { safeText } from "../subject/safe-text.ts";
 import type { Report } from "../verdict/report.ts";
 import { judgeRun, type StopSignal } from "../verdict/verdict.ts";
-import { removeReports } from "./earlier-reports.ts";
 import type { Arguments } from "./parse-arguments.ts";
-import { reportError } from "./report-directory.ts";
+import { removeReports, reportError } from "./report-directory.ts";
 import { summaryLines } from "./summary.ts";
 import type { Terminal } from "./terminal.ts";
 
