@@ -10,6 +10,7 @@ import {
 } from "@engenho/sdk";
 import fc from "fast-check";
 import { afterEach, expect, test } from "vitest";
+import { protectAddress } from "@engenho/sdk/internal";
 import { applyNamed } from "../src/checks/fixtures/apply-manifests.ts";
 import { assertResolves } from "../src/checks/assertions.ts";
 import { createPaint } from "../src/cli/paint.ts";
@@ -18,7 +19,6 @@ import { summaryLines } from "../src/cli/summary.ts";
 import { pluginSubject, renderReport, type Report, runSuite, type Subject } from "../src/index.ts";
 import { reportFormats } from "../src/report/report-files.ts";
 import { safeName, safeText } from "../src/subject/safe-text.ts";
-import { protectAddress } from "../src/subject/secrets.ts";
 import { shownAddress } from "../src/subject/shown-address.ts";
 import { failure } from "../src/vitest/failure.ts";
 import { requirement } from "./support/fake-backend.ts";

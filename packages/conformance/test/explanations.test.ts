@@ -10,8 +10,8 @@ import {
   type StoredEntry,
 } from "@engenho/sdk";
 import { describe, expect, test, vi } from "vitest";
+import { protectAddress } from "@engenho/sdk/internal";
 import { fail } from "../src/checks/assertions.ts";
-import { protectAddress } from "../src/subject/secrets.ts";
 import { renderReport, runSuite, type Subject } from "../src/index.ts";
 import { groupFailures } from "../src/report/failure-groups.ts";
 import { explanationLines } from "../src/report/trace-lines.ts";

@@ -7,6 +7,7 @@ import { dirname, isAbsolute, join, resolve } from "node:path";
 import { type FaceDeclaration, faces } from "@engenho/faces";
 import { BackendError, type PluginTesting, redactAddress, type StoreLocation } from "@engenho/sdk";
 import { hasScheme, type PluginRegistry } from "@engenho/sdk/plugins";
+import { protectAddress } from "@engenho/sdk/internal";
 import {
   defaultEtcdPort,
   etcdOnlyKeys,
@@ -25,7 +26,6 @@ import { otherKindsOf } from "../stores/other-kinds.ts";
 import { pluginsOf, type PluginSources } from "../stores/plugins.ts";
 import { readFiles, type ReadManifest } from "../files/read-files.ts";
 import { at, readText } from "../files/read-input.ts";
-import { protectAddress } from "../terminal/secrets.ts";
 import { Setting } from "./setting.ts";
 import { StoreTable } from "./store-table.ts";
 
@@ -280,6 +280,14 @@ class FaceReader {
       const part = await this.#address(item, face);
       const use = inUse.find(({ value }) => value === part.value);
       if (use !== undefined) throw item.error(`is still in use at ${use.place}: remove it there`);
+      // Records know a retired part by its masked address, so the mix would retire both.
+      const alike = inUse.find(
+        ({ address }) => address === part.address && address.includes("***"),
+      );
+      if (alike !== undefined)
+        throw item.error(
+          `cannot be told from the part at ${alike.place}, because both are recorded as ${part.address}: remove it from retired if it has already been emptied, or else spell it differently, as with another name for its host`,
+        );
       retired.push(part);
     }
     return { routes, otherwise, retired, misplaced };

@@ -4,6 +4,7 @@ import { existsSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { BackendError, decodeSnapshot, formatReference, redactAddress } from "@engenho/sdk";
 import type { SchemeStatus } from "@engenho/sdk/plugins";
+import { maskSecrets } from "@engenho/sdk/internal";
 import { checkRoutes } from "../cluster-file/check-routes.ts";
 import { openFace } from "../cluster-file/open-face.ts";
 import {
@@ -48,7 +49,8 @@ export const doctor: Command = {
     for (const line of otherSdkCopies(schemes.map(({ origin }) => origin.module)))
       show(["note", line]);
     for (const address of values.length === 0 && defaultAddress ? [defaultAddress] : values)
-      for await (const check of examine(address, terminal)) show(check);
+      for await (const [result, text] of examine(address, terminal))
+        show([result, maskSecrets(text)]);
     if (problems > 0) throw new Findings(counted(problems, "problem"));
   },
 };
@@ -134,7 +136,7 @@ async function* examineStore(
   const problems = [
     ...diagnostics.damaged.map(
       ({ where, reason }) =>
-        `${where} is damaged (${reason}): restore a snapshot, or remove it and apply it again`,
+        `${where} is damaged (${reason}): replace it with engenho apply, remove it with engenho delete, or restore a snapshot`,
     ),
     ...diagnosticLines(diagnostics, "unreadable"),
   ];

@@ -1,10 +1,13 @@
 /** `engenho forget`: accepts the problems for which a mix is refused, and records it as it is. */
 
 import { BackendError, redactAddress } from "@engenho/sdk";
+import { maskSecrets } from "@engenho/sdk/internal";
 import { isClusterFile, readOneFace } from "../cluster-file/read-cluster-file.ts";
 import { type Command, UsageError } from "../command.ts";
 import { Coordinator } from "../mix/coordinator.ts";
+import { readRecords } from "../mix/part.ts";
 import { Parts } from "../mix/parts.ts";
+import { layoutsOf } from "../mix/record.ts";
 import { describeProblems, lossOf } from "../mix/refusals.ts";
 import type { Decision } from "../mix/rules/decide.ts";
 import { argumentFor, findProblems, type Problem } from "../mix/rules/problems.ts";
@@ -21,14 +24,18 @@ export const forget: Command = {
   },
   async run([address = "", ...stores], options, terminal) {
     const flags = ["restore", "routes"].filter((name) => options[name] === true);
-    const args = [...stores.map(redactAddress), ...flags.map((name) => `--${name}`)];
-    if (address === "" || args.length === 0)
+    if (address === "" || stores.length + flags.length === 0)
       throw new UsageError("expected cluster.yaml, and a PART, --restore or --routes");
     if (!isClusterFile(address)) throw new UsageError(`${address} is not a cluster file`);
     const report = (line: string): void => terminal.log(visible(line));
     const parts = new Parts(await readOneFace(address, terminal));
     try {
       await parts.open("existing");
+      await readRecords(parts.all);
+      const args = [
+        ...stores.map((one) => addressMeant(one, parts)),
+        ...flags.map((name) => `--${name}`),
+      ];
       let accepted: readonly Problem[] | undefined;
       const decision = await new Coordinator(parts, "create", { report }).run({
         action: "write",
@@ -47,6 +54,14 @@ export const forget: Command = {
     }
   },
 };
+
+/** An error also masks a word of an address that happens to be another part's password. */
+function addressMeant(argument: string, { all }: Parts): string {
+  const recorded = all.flatMap(({ record }) => layoutsOf(record)).flatMap(({ parts }) => parts);
+  const addresses = new Set([...all, ...recorded].map(({ address }) => address));
+  const [printed, another] = [...addresses].filter((one) => maskSecrets(one) === argument);
+  return printed !== undefined && another === undefined ? printed : redactAddress(argument);
+}
 
 /** @throws BackendError `not_found` if the argument accepts nothing. */
 function problemsNamed(argument: string, decision: Decision): readonly Problem[] {

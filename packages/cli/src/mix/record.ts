@@ -1,6 +1,6 @@
 /** Reads and writes the record in which each part remembers its mix. */
 
-import { BackendError } from "@engenho/sdk";
+import { BackendError, redactAddress } from "@engenho/sdk";
 import type { Layout, Membership, RecordedPart } from "./rules/layout.ts";
 import { isMembership1, type Membership1, upgrade, type UpgradeContext } from "./version-1.ts";
 
@@ -41,8 +41,25 @@ export function membershipsOf(
   record: MixRecord | undefined,
   context?: UpgradeContext,
 ): readonly Membership[] {
-  if (record?.version !== 1) return record?.mixes ?? [];
-  return record.mixes.map((membership) => upgrade(membership, context));
+  const memberships =
+    record?.version === 1
+      ? record.mixes.map((one) => upgrade(one, context))
+      : (record?.mixes ?? []);
+  return memberships.map((one) => ({ ...one, layout: one.layout && withoutPasswords(one.layout) }));
+}
+
+/** Version 0.1.0 masked less, so its records would not match the file, and may have passwords. */
+function withoutPasswords(layout: Layout): Layout {
+  return {
+    ...layout,
+    parts: layout.parts.map((part) => ({
+      ...part,
+      address: redactAddress(part.address),
+      keys: part.keys.map(redactAddress),
+      earlierKeys: part.earlierKeys.map(redactAddress),
+    })),
+    formerAddresses: layout.formerAddresses.map(redactAddress),
+  };
 }
 
 export function layoutsOf(record: MixRecord | undefined): readonly Layout[] {

@@ -1,6 +1,7 @@
 /** Reads a mix record of version 1 as version 2, without writing it. */
 
 import { createHash } from "node:crypto";
+import { redactAddress } from "@engenho/sdk";
 import {
   type Layout,
   mayBeLost,
@@ -78,7 +79,9 @@ export function upgrade(
       writer,
       isAdopted,
       earlierRoutes: unnoted.map(converted),
-      formerAddresses: retired.filter((one) => !parts.some((it) => it.address === one)),
+      formerAddresses: retired.filter(
+        (one) => !parts.some((it) => redactAddress(it.address) === one),
+      ),
       unfinished,
     },
   };

@@ -1,13 +1,12 @@
 /** The command's entry point: picks a subcommand or a run, and turns errors into one line. */
 
-import { UsageError } from "@engenho/sdk/internal";
+import { UsageError, protectArguments } from "@engenho/sdk/internal";
 import { kitVersion } from "../run/kit-version.ts";
 import { requirements } from "../requirements/index.ts";
 import { CannotRunError } from "../subject/cannot-run-error.ts";
 import { errorDetails } from "../subject/error-line.ts";
 import { ImportError } from "../subject/load-subject.ts";
 import { safeLines, safeText } from "../subject/safe-text.ts";
-import { protectAddress } from "../subject/secrets.ts";
 import { selectRequirements } from "../run/select-requirements.ts";
 import { listLines } from "./list/list-lines.ts";
 import { type Arguments, helpText, parseArguments } from "./parse-arguments.ts";
@@ -26,8 +25,7 @@ export async function main(
   printError: (line: string) => void,
   output: RunOutput = new RunOutput(terminal, printError),
 ): Promise<number> {
-  // Any argument may be an address that an error message is about to quote.
-  for (const arg of args) protectAddress(arg);
+  protectArguments(args);
   const subcommand = subcommands.find(({ name }) => name === args[0]);
   try {
     if (subcommand !== undefined) return await subcommand.run(args.slice(1), terminal);

@@ -1,6 +1,5 @@
 /** Runs the suite for the command: loads the subjects, shows progress and writes the reports. */
 
-import { redactAddress } from "@engenho/sdk";
 import { type Invocation, limitOptions, replayCommand } from "../report/replay-command.ts";
 import { filesOf } from "../report/report-files.ts";
 import { requirements } from "../requirements/index.ts";
@@ -114,7 +113,7 @@ function planRun(parsed: Arguments, targets: readonly Target[]): Plan {
 function commandOptions(parsed: Arguments): Pick<Report, "commandOptions"> {
   const { backends, knownFailures, knownFlaky, full } = parsed;
   const words = [
-    ...backends.flatMap((backend) => ["--backend", safeName(redactAddress(backend))]),
+    ...backends.flatMap((backend) => ["--backend", safeName(backend)]),
     ...limitOptions(parsed),
   ];
   if (full === false) words.push("--no-full");

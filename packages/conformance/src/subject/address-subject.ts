@@ -1,13 +1,13 @@
 /** Builds a subject from a store address, using the plugin's `testing` member. */
 
 import type { StoreLocation } from "@engenho/sdk";
-import { pluginModules } from "@engenho/sdk/internal";
+import { pluginModules, protectAddress } from "@engenho/sdk/internal";
 import { hasScheme, PluginRegistry, type ResolvedAddress } from "@engenho/sdk/plugins";
+import { redactAddress } from "@engenho/sdk";
 import { CannotRunError } from "./cannot-run-error.ts";
 import { errorLine } from "./error-line.ts";
 import { type AddressSubject, pluginModule } from "./package-of.ts";
 import { scratchSubject } from "./plugin-subject.ts";
-import { maskedAddress, protectAddress } from "./secrets.ts";
 import { shownAddress } from "./shown-address.ts";
 import { notingDirectory } from "./start-directory.ts";
 import type { Subject } from "./subject.ts";
@@ -30,7 +30,7 @@ export async function addressSubject(source: AddressSource): Promise<Subject> {
   };
   const subject: AddressSubject = {
     ...(await scratchSubject({ scheme, address, testing: plugin.testing, locate })),
-    name: maskedAddress(hasScheme(address) ? address : `${scheme}:${address}`).replace(/:$/, ""),
+    name: redactAddress(hasScheme(address) ? address : `${scheme}:${address}`).replace(/:$/, ""),
     [pluginModule]: pluginModules.get(plugin),
   };
   rememberSource(subject, source);

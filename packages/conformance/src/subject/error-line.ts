@@ -2,8 +2,7 @@
 
 import { inspect, type InspectOptions, stripVTControlCharacters } from "node:util";
 import { BackendError } from "@engenho/sdk";
-import { safeLines, shorten } from "./safe-text.ts";
-import { longestSecret, maskSecrets } from "./secrets.ts";
+import { safeLines, shorten, longestSecret, withoutSecrets } from "./safe-text.ts";
 
 /** The most characters of a message that are parsed, and of an error with its stack and causes. */
 const longestError = 40_000;
@@ -30,7 +29,7 @@ function messageOf(error: unknown): string {
 /** The error as the cause of another, which Node prints: its masked text if it has a secret. */
 export function safeCause(error: unknown): unknown {
   const text = inspect(error, { depth: 8 });
-  return maskSecrets(text) === text ? error : safeLines(errorDetails(error));
+  return withoutSecrets(text) === text ? error : safeLines(errorDetails(error));
 }
 
 /** Formats the error with its stack, causes and fields. */
@@ -42,7 +41,7 @@ export function errorDetails(error: unknown): string {
 function inspectBriefly(value: unknown, options: InspectOptions): string {
   const parts = plainText(inspect(value, options)).split(/(?=['"`]\.{3} \d+ more character)/);
   const last = parts.pop();
-  return [...parts.map((part) => maskSecrets(part).slice(0, -longestSecret)), last].join("");
+  return [...parts.map((part) => withoutSecrets(part).slice(0, -longestSecret)), last].join("");
 }
 
 function plainText(text: string): string {

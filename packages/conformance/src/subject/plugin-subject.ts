@@ -9,11 +9,11 @@ import {
   type StoreLocation,
   type TcpEndpoint,
 } from "@engenho/sdk";
+import { protectAddress } from "@engenho/sdk/internal";
 import { CannotRunError } from "./cannot-run-error.ts";
 import { CopyError } from "./copy-error.ts";
 import { errorLine, safeCause } from "./error-line.ts";
 import { safeText } from "./safe-text.ts";
-import { protectAddress } from "./secrets.ts";
 import { storeName } from "./store-name.ts";
 import {
   directoryOf,

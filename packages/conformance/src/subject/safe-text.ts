@@ -1,11 +1,26 @@
 /** Makes an author's text safe for any output. */
 
 import { stripVTControlCharacters } from "node:util";
-import { longestSecret, maskAddresses, maskSecrets } from "./secrets.ts";
+import { maskAddresses, maskSecrets } from "@engenho/sdk/internal";
 import { visible } from "./visible.ts";
+
+/** Dropping this many characters beside a cut removes what is left of a secret that it split. */
+export const longestSecret = 4_096;
 
 /** Only a message that embeds a large value is longer. */
 const lengthLimit = 4_000;
+
+const urlPassword = /(?<=\/\/)[^\s/:]{0,256}:(?!\d+["',;?])[^\s/]{1,4096}(?=@)/g;
+const passwordParameter = /(?<=[?&;:][\w.-]{0,32}(?:password|pwd|secret|token)=)[^\s&;"']+/gi;
+
+/** A subject can keep its address to itself, so the password of any URL in a text is masked. */
+function maskUrls(text: string): string {
+  return text.replaceAll(urlPassword, "***").replaceAll(passwordParameter, "***");
+}
+
+export function withoutSecrets(text: string): string {
+  return maskUrls(maskSecrets(text));
+}
 
 /** Returns one line without secrets or control characters, of at most `limit` characters. */
 export function safeText(text: string, limit: number = lengthLimit): string {
@@ -17,7 +32,7 @@ export function safeText(text: string, limit: number = lengthLimit): string {
  * `postgres` often does.
  */
 export function safeName(name: string): string {
-  return dropMiddle(escapeLine(maskAddresses(shorten(name))), lengthLimit);
+  return dropMiddle(escapeLine(maskUrls(maskAddresses(shorten(name)))), lengthLimit);
 }
 
 /** Like {@link safeText}, for each line of a stack or a listing. */
@@ -36,7 +51,7 @@ export function shorten(text: string, limit: number = lengthLimit): string {
 
 /** Of a very long text, only the ends can be shown, so only they are searched and returned. */
 function maskEnds(text: string, limit: number): string {
-  const mask = (part: string): string => maskSecrets(stripVTControlCharacters(part));
+  const mask = (part: string): string => withoutSecrets(stripVTControlCharacters(part));
   const kept = limit + 2 * longestSecret;
   if (text.length <= 2 * kept) return mask(text);
   const start = mask(text.slice(0, kept)).slice(0, -longestSecret);

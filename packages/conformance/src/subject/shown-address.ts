@@ -1,7 +1,6 @@
 /** Decides how output and reports spell an address, so that its commands can be pasted. */
 
-import { type BackendPlugin, redactMessage } from "@engenho/sdk";
-import { maskedAddress } from "./secrets.ts";
+import { type BackendPlugin, redactMessage, redactAddress } from "@engenho/sdk";
 
 /** A plugin's help with `//user@` or `//[USER[:PASSWORD]@]`. */
 const takesLoneUser = /\/\/\[?user(?:name)?(?:\[:\w+\])?@/i;
@@ -20,5 +19,5 @@ export function shownAddress(address: string, help: BackendPlugin["help"] = []):
     .replaceAll(/(?<=[?&])[\w.-]+=(\w+)(?=&|$)/g, (all, value: string) =>
       isHarmless(value) ? "" : all,
     );
-  return maskedAddress(rest) === rest ? address : maskedAddress(address);
+  return redactAddress(rest) === rest ? address : redactAddress(address);
 }

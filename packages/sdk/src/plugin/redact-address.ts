@@ -1,9 +1,8 @@
 /** Removes secrets from an address before it is shown. */
 
-const secretName = /pass|pwd|secret|token|key|auth|cred|sig/i;
+import { findPasswords } from "./find-passwords.ts";
 
-/** A secret parameter that comes first, or right after the scheme. */
-const leadingSecret = /^[\w+.:-]*(?:(?<!by)pass|passphrase|passwd|password|pwd|secret|token|key)=/i;
+const secretName = /pass|pwd|secret|token|key|auth|cred|sig/i;
 
 /** The value of a switch such as `getServerKey=true`. Masking it would garble every message. */
 const switchValue = /^(?:true|false|yes|no|on|off|0|1)$/i;
@@ -27,19 +26,29 @@ interface Split {
 
 /**
  * Returns the address with `***` in place of a user and password, and of parameters whose names
- * suggest a secret. A parameter right after the scheme stays: {@link redactMessage} masks it if it
- * is named as a password, secret, token or key.
+ * suggest a secret. A password, secret, token or key is masked wherever its parameter stands.
  *
  * @example
  * redactAddress("redis://app:hunter2@host/shop?db=2"); // "redis://***@host/shop?db=2"
  */
 export function redactAddress(address: string): string {
-  // Mix records store and compare the result, so it must not change between releases.
-  const parts = address
+  // Mix records store and compare the result, so a release may mask more, but never less.
+  const parts = withoutPasswords(address)
     .split("&")
     .map((part, index) => masked(splitParameter(part, index)) ?? part);
   const withoutParameters = parts.join("&");
-  return masked(splitUserInfo(withoutParameters)) ?? withoutParameters;
+  const redacted = masked(splitUserInfo(withoutParameters)) ?? withoutParameters;
+  return redacted.replaceAll("***@***", "***");
+}
+
+function withoutPasswords(address: string): string {
+  let text = address;
+  for (const { start, end } of findPasswords(address).toReversed()) {
+    // In `//user:my-pass=1@host`, the text before the value is a part of the password too.
+    const mask = address.slice(start, end).includes("@") ? "***@***" : "***";
+    text = text.slice(0, start) + mask + text.slice(end);
+  }
+  return text;
 }
 
 /**
@@ -47,17 +56,10 @@ export function redactAddress(address: string): string {
  * often quote a URL.
  */
 export function redactMessage(message: string, address: string): string {
-  const redacted = redactAddress(address);
-  // With an @ in its value, a leading secret has been taken for a user and masked in part.
-  const shown = leadingSecret.test(address)
-    ? redacted.replace(/(?:(?<==)|\*).*/s, "***")
-    : redacted;
+  const shown = redactAddress(address);
   if (shown === address) return withoutSecrets(message, address);
   // The password "postgres" must not be masked where it is the address's scheme.
-  const parts = message
-    .split(address)
-    .flatMap((part) => part.split(redacted))
-    .flatMap((part) => part.split(shown));
+  const parts = message.split(address).flatMap((part) => part.split(shown));
   return parts.map((part) => withoutSecrets(part, address)).join(shown);
 }
 
@@ -81,9 +83,12 @@ function patternOf(secret: string): string | RegExp {
 function secretsOf(address: string, credentials: string): readonly string[] {
   const hasSecret = credentials.includes(":") || isTokenLike(credentials);
   const password = hasSecret ? credentials.slice(credentials.indexOf(":") + 1) : "";
+  const passwords = findPasswords(address).map(({ start, end }) =>
+    unquoted(address.slice(start, end)),
+  );
   const values = address.split("&").flatMap((part, index) => {
     const rest = splitParameter(part, index)?.secret;
-    const hasSecretName = rest !== undefined || leadingSecret.test(part);
+    const hasSecretName = rest !== undefined || passwords.length > 0;
     // Dialects disagree on where a value ends, so every reading counts.
     return [
       rest ?? "",
@@ -93,9 +98,10 @@ function secretsOf(address: string, credentials: string): readonly string[] {
       ...(hasSecretName ? upToSeparator(part) : []),
     ];
   });
-  const secrets = [password, ...values.filter((value) => !switchValue.test(value))].filter(
-    (secret) => secret !== "",
-  );
+  const secrets = [
+    password,
+    ...[...passwords, ...values].filter((value) => !switchValue.test(value)),
+  ].filter((secret) => secret !== "");
   // One secret may be a part of another.
   return secrets.flatMap(spellingsOf).toSorted((a, b) => b.length - a.length);
 }
@@ -111,8 +117,12 @@ function upToNextParameter(text: string, hasSecretName: boolean): readonly strin
     const [head = "", ...tail] = parameter.split("=");
     const name = head.split(/[^\w.-]/).at(-1) ?? "";
     const values = hasSecretName && secretName.test(name) ? [password, tail.join("=")] : [password];
-    return values.map((value) => value.trim().replace(/^["'{](.*)["'}]$/s, "$1"));
+    return values.map(unquoted);
   });
+}
+
+function unquoted(value: string): string {
+  return value.trim().replace(/^["'{](.*)["'}]$/s, "$1");
 }
 
 /** The secrets of a connection string, if a value ends at its closing quote, a space or a `;`. */

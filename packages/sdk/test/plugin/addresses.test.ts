@@ -58,8 +58,20 @@ test.each([
   ["kube:admin@production?adopt=true", "kube:admin@production?adopt=true"],
   ["app:hunter2@host:6379", "***@host:6379"],
   ["./backups/a@b", "./backups/a@b"],
+  ["./backups/key=1", "./backups/key=1"],
+  ["valkey=./plugin.ts", "valkey=./plugin.ts"],
+  ["sql:password=hunter2 dbname=a", "sql:password=*** dbname=a"],
+  ["sql:password=hunter 2;User Id=a", "sql:password=***;User Id=a"],
+  ["sql:host=h password = hun;ter=2 dbname = a", "sql:host=h password =*** dbname = a"],
+  ["sql:host=h password = YQ==", "sql:host=h password =***"],
+  [String.raw`sql:password='a\' b=c' dbname=a`, "sql:password=*** dbname=a"],
+  ["sql:pwd={a}};b=c};db=a", "sql:pwd=***;db=a"],
+  ["sql:Server=h;Password=hun&ter=2;Database=a", "sql:Server=h;Password=***"],
+  ["redis:host:6379,password=hunter2,ssl=true", "redis:host:6379,password=***,ssl=true"],
+  ["redis://app:my-pass=1@host", "redis://***"],
 ])("%s is shown as %s", (address, shown) => {
   expect(redactAddress(address)).toBe(shown);
+  expect(redactAddress(shown)).toBe(shown);
 });
 
 test("a message loses the password, also in its decoded form", () => {
@@ -130,12 +142,12 @@ test("a name that follows the scheme stays, because mix records compare it", () 
 test("a message loses a secret after the scheme, also where it quotes the redacted address", () => {
   const address = "sql:password=sesame;sslkey=a";
   for (const quoted of [address, redactAddress(address)])
-    expect(redactMessage(`${quoted} is down`, address)).toBe("sql:password=*** is down");
+    expect(redactMessage(`${quoted} is down`, address)).toBe("sql:password=***;sslkey=*** is down");
 });
 
 test.for([
-  ["sql:password=ab:c@sesame", "sql:***"],
-  ["password=sesame host=h", "password=***"],
+  ["sql:password=ab:c@sesame", "sql:password=***"],
+  ["password=sesame host=h", "password=*** host=h"],
   ["sql:bypass=true;host=h", "sql:bypass=true;host=h"],
 ] as const)("a message shows %s as %s", ([address, shown]) => {
   expect(redactMessage(address, address)).toBe(shown);

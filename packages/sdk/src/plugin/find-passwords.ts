@@ -1,0 +1,81 @@
+/** Finds the passwords of a connection string, such as `host=db password='a b'`. */
+
+const passwordName = /(?:(?<!by)pass|passphrase|passwd|password|pwd|secret|token|key)$/i;
+
+/** A path names no login, although a directory may be called `key=1`. */
+const path = /^(?:dir:|[a-z]:\\|[^:=/\\]*[/\\])/i;
+
+/**
+ * How a parameter starts after each separator. A value may contain the separators of other
+ * dialects. For the first parameter, which follows no separator, they are tried in this order.
+ */
+const parameterAfter: ReadonlyMap<string, RegExp> = new Map([
+  [";", /^[\w .-]+=/],
+  [" ", /^[\w.-]+ *=/],
+  ["&", /^[\w.-]+=/],
+  [",", /^ ?[\w.-]+=/],
+]);
+
+const closingQuotes: Readonly<Record<string, string>> = { "'": "'", '"': '"', "{": "}" };
+
+/** Beyond this many, the last value takes the rest, so that the search stays linear. */
+const maxPasswords = 16;
+
+/** The offsets of a value in its address, with any quotes. */
+interface Span {
+  readonly start: number;
+  readonly end: number;
+}
+
+/** Returns the value of each parameter that is named as a password, secret, token or key. */
+export function findPasswords(address: string): readonly Span[] {
+  if (path.test(address)) return [];
+  const spans: Span[] = [];
+  const word = /([\w.-]+)(\s*=)?/g;
+  for (let match = word.exec(address); match !== null; match = word.exec(address)) {
+    const [, name = "", equals] = match;
+    if (equals === undefined || !passwordName.test(name)) continue;
+    // `valkey=./plugin.ts` assigns a module to a scheme.
+    if (match.index === 0 && name.endsWith("key")) continue;
+    const start = word.lastIndex;
+    const separator = separatorAfter(address.slice(0, match.index));
+    const end =
+      spans.length < maxPasswords
+        ? start + valueLength(address.slice(start), separator)
+        : address.length;
+    spans.push({ start, end });
+    word.lastIndex = end;
+  }
+  return spans;
+}
+
+function separatorAfter(text: string): string {
+  const trimmed = text.trimEnd();
+  const last = trimmed.at(-1) ?? "";
+  return /[;,?&]/.test(last) || trimmed === text ? last : " ";
+}
+
+function valueLength(text: string, separator: string): number {
+  // A URL has no quotes, and its next parameter needs no value.
+  if (separator === "?" || separator === "&") return text.search(/&|$/);
+  const quoted = quotedLength(text);
+  for (const [next, start] of parameterAfter) {
+    if (next !== separator && parameterAfter.has(separator)) continue;
+    for (let at = text.indexOf(next, quoted); at !== -1; at = text.indexOf(next, at + 1))
+      if (start.test(text.slice(at + 1))) return at;
+  }
+  return text.length;
+}
+
+/** The length of leading spaces, and of a quoted text after them. */
+function quotedLength(text: string): number {
+  const start = text.length - text.trimStart().length;
+  const close = closingQuotes[text.charAt(start)];
+  if (close === undefined) return start;
+  for (let at = start + 1; at < text.length; at++) {
+    const isEscape = text[at] === "\\" || (text[at] === close && text[at + 1] === close);
+    if (isEscape) at++;
+    else if (text[at] === close) return at + 1;
+  }
+  return text.length;
+}
