@@ -125,6 +125,31 @@ describe("from the directory above a plugin's package", () => {
   });
 });
 
+test.each([
+  ["dist/plugin.js", { outDir: "dist", paths: { client: ["./client.d.ts"] } }],
+  ["dist/plugin.js", { outDir: "dist", baseUrl: "./sources" }],
+  ["dist/plugin.js", { noEmit: true, paths: { client: ["./sources/client.ts"] } }],
+  ["src/plugin.ts", { paths: { client: ["./client.d.ts"] } }],
+])("%s imports the installed package despite %j", async (file, options) => {
+  const directory = await write({
+    "pkg/tsconfig.json": tsconfig(options),
+    "pkg/client.d.ts": "export declare class Client {}",
+    "pkg/sources/client.ts": "export {};",
+    "pkg/node_modules/client/index.js": "exports.Client = class {};",
+    [`pkg/${file}`]: `import { Client } from "client"; new Client();${plugin.replaceAll(": string", "")}`,
+  });
+  const args = [bin, "mine:x", "--backend", `mine=./pkg/${file}`, "--filter", "CORE-001"];
+  const { code, output } = await runCommand(process.execPath, args, directory, environment);
+  expect(code, output).toBe(0);
+});
+
+test("a scheme that ends like the name of a secret stays in repeat commands", async () => {
+  const directory = await write({ "p.ts": plugin.replace("entries.delete", "entries.has") });
+  const args = [bin, "akey:x", "--backend", "akey=./p.ts", "--quick", "--filter", "CORE-107"];
+  const { output } = await runCommand(process.execPath, args, directory, environment);
+  expect(output).toMatch(/--backend '?akey=\.\/p\.ts/);
+});
+
 test("a tsconfig for tests does not take the decorators from the package's source", async () => {
   const directory = await write({
     "tsconfig.json": JSON.stringify({ compilerOptions: decorators, include: ["src"] }),

@@ -1,7 +1,8 @@
 /** Chooses the one tsconfig.json with which tsx compiles a user's modules. */
 
 import { existsSync } from "node:fs";
-import { dirname, join, resolve } from "node:path";
+import { isBuiltin } from "node:module";
+import { dirname, join, resolve, sep } from "node:path";
 
 /** What this module uses of the package get-tsconfig, with which tsx reads its configuration. */
 export interface TsconfigReader {
@@ -16,6 +17,7 @@ export interface TsconfigReader {
 interface Tsconfig {
   readonly compilerOptions?: {
     readonly paths?: Readonly<Record<string, unknown>>;
+    readonly outDir?: string;
     readonly baseUrl?: string;
     readonly experimentalDecorators?: boolean;
     readonly emitDecoratorMetadata?: boolean;
@@ -53,7 +55,7 @@ export async function betterTsconfig(
   const usual = defaultTsconfig();
   if (process.env["TSX_TSCONFIG_PATH"] || own === undefined || own === usual) return undefined;
   const reader = await loadReader();
-  if (reader === undefined) return undefined;
+  if (reader === undefined || misleads(reader, own, file)) return undefined;
   const ownSettings = settingsOf(reader, own, file);
   const usualSettings = settingsOf(reader, usual, file);
   // One in a subfolder, such as `test`, would take the decorators from the package's other files.
@@ -62,6 +64,24 @@ export async function betterTsconfig(
   const isComplete = usualSettings.every((each) => ownSettings.includes(each));
   const addsSome = ownSettings.some((each) => !usualSettings.includes(each));
   return addsSome && isComplete ? own : undefined;
+}
+
+/** Whether a tsconfig is meant for the compiler, and would make this module import other code. */
+function misleads(reader: TsconfigReader, path: string, file: string): boolean {
+  const { paths = {}, outDir } = optionsOf(reader, path) ?? {};
+  const replacements = Object.entries(paths)
+    .filter(([alias]) => namesPackage(alias, dirname(file)))
+    .flatMap(([, targets]) => targets);
+  if (!/\.[cm]?js$/.test(file))
+    return replacements.some((target) => /\.d\.[cm]?ts$/.test(String(target)));
+  const isBuilt = outDir !== undefined && file.startsWith(resolve(dirname(path), outDir) + sep);
+  return isBuilt || replacements.length > 0;
+}
+
+/** Whether Node itself would find something for an alias such as `pg` or `@shop/*`. */
+function namesPackage(alias: string, directory: string): boolean {
+  const [name = ""] = /^(?:@[^/]*\/)?[^/*]*/.exec(alias) ?? [];
+  return isBuiltin(alias) || nearest(join("node_modules", name), directory) !== undefined;
 }
 
 /** Says how the choice of a tsconfig, or a limit of tsx, may explain a failure to load. */
