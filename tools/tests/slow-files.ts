@@ -154,6 +154,7 @@ const namesByFolder: Readonly<Record<string, readonly string[]>> = {
   ],
   "packages/cli/test": [
     "cluster-file",
+    "damaged-manifest",
     "etcd-tools",
     "etcd-url",
     "failed-open",
@@ -167,6 +168,7 @@ const namesByFolder: Readonly<Record<string, readonly string[]>> = {
     "mix/model",
     "mix/moves",
     "mix/parts",
+    "mix/passwords",
     "mix/rolling",
     "mix/shared",
     "mix/two-processes",

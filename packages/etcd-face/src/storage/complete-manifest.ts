@@ -24,10 +24,15 @@ const completers: Readonly<Record<string, (object: JsonObject, ref: ResourceRef)
 export function completeManifest(json: Uint8Array, ref: ResourceRef): Uint8Array | undefined {
   return JsonObject.edit(json, (object) => {
     const apiVersion = object.get("apiVersion");
-    const kind = object.get("kind");
-    if (typeof apiVersion !== "string" || typeof kind !== "string") return false;
-    const group = apiVersion.includes("/") ? apiVersion.slice(0, apiVersion.indexOf("/")) : "";
+    // One may be lost to an edit. Controllers would take a hidden object for deleted.
+    const lacking = ["apiVersion", "kind", "metadata"].filter((field) => !object.has(field));
+    if (lacking.length > 1) return false;
+    const [group = ""] = /^[^/]*(?=\/)/.exec(String(apiVersion)) ?? [];
+    // The reference wins, or an edited name would make this object pass for another.
+    const [kind = ""] = ref.kind.split(".");
+    object.set("kind", kind);
     const metadata = object.at("metadata");
+    metadata.set("name", ref.name);
     metadata.set("namespace", ref.namespace);
     if (!metadata.has("uid")) metadata.set("uid", derivedUid(group, kind, ref.namespace, ref.name));
     if (Object.hasOwn(completers, ref.kind)) completers[ref.kind]?.(object, ref);

@@ -10,7 +10,7 @@ import type {
   ValidationResult,
   WriteOptions,
 } from "@engenho/sdk";
-import { type DraftEntry, payloadOf } from "@engenho/sdk/internal";
+import { type DraftEntry, payloadOf, sharesBytes } from "@engenho/sdk/internal";
 import { formatsOf } from "./kinds.ts";
 import { checkFits } from "./limits.ts";
 
@@ -22,7 +22,11 @@ export function applyIn(
   options: WriteOptions,
 ): Promise<ApplyResult> {
   const given = bodyFor(part, draft, format);
-  return part.apply(given.format, given.body, options);
+  const checked: WriteOptions & { readonly [sharesBytes]: true } = {
+    ...options,
+    [sharesBytes]: true,
+  };
+  return part.apply(given.format, given.body, checked);
 }
 
 /** Has a part validate a draft. A part without `validate` is assumed to accept what fits. */

@@ -247,8 +247,8 @@ export class KindCache {
   }
 
   async #read(event: WatchEvent): Promise<void> {
-    this.unreadable.note(event);
     if (event.type === "reset") {
+      this.unreadable.clear();
       this.#replay = new Map(this.#bootstrap);
       return;
     }
@@ -259,6 +259,8 @@ export class KindCache {
       return;
     }
     let object = this.#parse(event.resource);
+    this.unreadable.remove(event.resource.ref);
+    if (object === undefined && event.type !== "deleted") this.unreadable.add(event.resource);
     // The first load skips live views: requests read only those that they need.
     if (object?.management !== undefined && this.#log !== undefined) {
       object = await this.#withLive(object, event.type === "deleted");
@@ -297,8 +299,8 @@ export class KindCache {
   #parse(resource: Resource): CachedObject | undefined {
     const { ref, revision, body, format } = resource;
     if (format !== "json") return undefined;
-    const parsed = parseJson(decoder.decode(body));
-    if (!isObject(parsed)) return undefined;
+    const parsed = parseObject(body);
+    if (parsed === undefined) return undefined;
     const stored = fromV1beta1(parsed);
     this.#sizes.set(stored, body.length);
     const namespace = this.#namespaceOf(ref);
@@ -402,6 +404,16 @@ export class KindCache {
     this.#current = undefined;
     this.#log?.add(change);
     for (const listener of this.#listeners) listener(change);
+  }
+}
+
+/** A backend with an older SDK, or with none, may return a body that is not valid. */
+function parseObject(body: Uint8Array): JsonObject | undefined {
+  try {
+    const parsed = parseJson(decoder.decode(body));
+    return isObject(parsed) ? parsed : undefined;
+  } catch {
+    return undefined;
   }
 }
 

@@ -5,10 +5,11 @@
 
 import {
   decodeEnvelope,
+  formatReference,
   referenceKey,
+  type Resource,
   type ResourceRef,
   type Revision,
-  type WatchEvent,
 } from "@engenho/sdk";
 
 export interface UnreadableEntry {
@@ -16,6 +17,8 @@ export interface UnreadableEntry {
   readonly revision: Revision;
   /** A store keeps Nomad's jobs under the same kind as those of Kubernetes. */
   readonly isNomadJob: boolean;
+  /** Whether it is protobuf or ciphertext, which kube-apiserver can read. */
+  readonly isFromKubernetes: boolean;
 }
 
 /** How kube-apiserver's protobuf and ciphertext start. */
@@ -30,25 +33,26 @@ export class UnreadableEntries {
     return this.#encrypted.size > 0;
   }
 
-  note(event: WatchEvent): void {
-    if (event.type === "bookmark") return;
-    if (event.type === "reset") {
-      this.#entries.clear();
-      this.#encrypted.clear();
-      return;
-    }
-    const { ref, revision, format, body } = event.resource;
-    if (format !== "native" && this.#entries.size === 0) return;
-    const key = referenceKey(ref);
-    this.#entries.delete(key);
-    this.#encrypted.delete(key);
-    if (event.type === "deleted" || format !== "native") return;
-    const start = String.fromCharCode(
-      ...decodeEnvelope(body).payload.subarray(0, ciphertextPrefix.length),
-    );
-    const isNomadJob = ref.kind === "Job" && !start.startsWith(kubernetesPrefix);
-    this.#entries.set(key, { ref, revision, isNomadJob });
-    if (start === ciphertextPrefix) this.#encrypted.add(key);
+  clear(): void {
+    this.#entries.clear();
+    this.#encrypted.clear();
+  }
+
+  remove(ref: ResourceRef): void {
+    if (this.#entries.size === 0) return;
+    this.#entries.delete(referenceKey(ref));
+    this.#encrypted.delete(referenceKey(ref));
+  }
+
+  add({ ref, revision, format, body }: Resource): void {
+    const payload = format === "native" ? decodeEnvelope(body).payload : body;
+    const start = String.fromCharCode(...payload.subarray(0, ciphertextPrefix.length));
+    const isFromKubernetes = start.startsWith(kubernetesPrefix);
+    // A job in HCL is in order, and is none of this API's objects.
+    if (ref.kind === "Job" && format === "hcl") return;
+    const isNomadJob = ref.kind === "Job" && format === "native" && !isFromKubernetes;
+    this.#entries.set(referenceKey(ref), { ref, revision, isNomadJob, isFromKubernetes });
+    if (start === ciphertextPrefix) this.#encrypted.add(referenceKey(ref));
   }
 
   /** The entries that are Kubernetes objects. An undefined namespace or name matches all. */
@@ -62,9 +66,13 @@ export class UnreadableEntries {
     namespace: string | undefined,
     name: string | undefined,
   ): string | undefined {
-    const count = this.#matching(namespace, name).length;
+    const entries = this.#matching(namespace, name);
+    const count = entries.length;
     if (count === 0) return undefined;
     const subject = name === undefined ? `${count} of the stored ${plural}` : `${plural} "${name}"`;
+    const other = entries.find(({ isFromKubernetes }) => !isFromKubernetes);
+    if (other !== undefined)
+      return `cannot show ${subject}: the stored form of ${formatReference(other.ref)} is not a manifest that JSON can hold; if it is damaged, delete it and apply it again`;
     return `cannot show ${subject}: the stored form is not a manifest, but protobuf or encrypted data; read it through kube-apiserver`;
   }
 

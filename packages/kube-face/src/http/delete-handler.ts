@@ -142,10 +142,10 @@ export async function deleteByName(
       throw conflict(
         kind,
         key.name,
-        "it is stored as protobuf or encrypted, so preconditions cannot be checked",
+        `it is ${storedForm(entry)}, so preconditions cannot be checked`,
       );
     if (!options.isDryRun) await deleteUnreadable(context, kind, entry);
-    return { isGone: true, object: identity, warnings: [unreadableWarning(kind, key.name)] };
+    return { isGone: true, object: identity, warnings: [unreadableWarning(kind, entry)] };
   }
   const { isGone, object } = await deleteFound(context, kind, found, options);
   if (object === undefined) throw notFound(kind, key.name);
@@ -170,9 +170,13 @@ async function deleteUnreadable(
   await removeUnreadable(store, kind, entry);
 }
 
-function unreadableWarning(kind: Kind, name: string): string {
+function storedForm({ isFromKubernetes }: UnreadableEntry): string {
+  return isFromKubernetes ? "stored as protobuf or encrypted" : "not stored as a manifest";
+}
+
+function unreadableWarning(kind: Kind, entry: UnreadableEntry): string {
   const contents = isBuiltIn(kind, "CustomResourceDefinition") ? ", and its objects stay" : "";
-  return `[unsupported_format] ${kind.plural} "${name}" is stored as protobuf or encrypted, so any finalizers are ignored${contents}`;
+  return `[unsupported_format] ${kind.plural} "${entry.ref.name}" is ${storedForm(entry)}, so any finalizers are ignored${contents}`;
 }
 
 function hasPreconditions({ preconditions = {} }: DeleteOptions): boolean {

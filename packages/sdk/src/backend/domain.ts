@@ -62,11 +62,6 @@ export class Domain {
     );
   }
 
-  /** The backend's size limit for a manifest, in bytes. */
-  get maxBodyBytes(): number {
-    return this.#capabilities.maxBodyBytes;
-  }
-
   /** Whether a stored resource may lack its default namespace, because it predates the default. */
   get mayLackNamespace(): boolean {
     return this.#kinds === undefined || this.#kinds.has(otherKinds);
@@ -145,6 +140,14 @@ export class Domain {
       "too_large",
       `the envelope has ${bytes} bytes around a payload of ${payloadBytes}, the limit is ${limit}`,
     );
+  }
+
+  /** Refuses an envelope that no allowed payload could explain, before it is copied and decoded. */
+  unreadEnvelope(bytes: number): void {
+    const { maxBodyBytes } = this.#capabilities;
+    if (bytes <= maxEnvelopeBytes(maxBodyBytes)) return;
+    const reason = `the body has ${bytes} bytes with its envelope, the limit is ${maxBodyBytes}`;
+    throw new BackendError("too_large", reason);
   }
 
   /** Checks that a conditional write is supported, by this kind if one is given. */

@@ -1,5 +1,6 @@
 /** Turns a load that overlapped with writes into a consistent state. */
 
+import type { AdapterRegistry } from "../../adapters/index.ts";
 import type { EntryCache } from "../cache/cache.ts";
 import { Damage } from "../cache/damage.ts";
 import { entryFound, type StoreContent } from "../cache/read-store.ts";
@@ -20,11 +21,17 @@ export class StagedLoad {
   /** Why the store was reloaded. Undefined for the first load. */
   readonly gapReason: string | undefined;
   readonly #cache: EntryCache;
+  readonly #adapters: AdapterRegistry;
   readonly #damage = new Damage();
   #position: Position;
   #target: Position | undefined;
 
-  constructor({ cache, damaged, position, consistent }: StoreContent, gapReason?: string) {
+  constructor(
+    { cache, damaged, position, consistent }: StoreContent,
+    adapters: AdapterRegistry,
+    gapReason?: string,
+  ) {
+    this.#adapters = adapters;
     this.gapReason = gapReason;
     this.#cache = cache;
     this.#damage.replaceAll(damaged);
@@ -72,7 +79,7 @@ export class StagedLoad {
   }
 
   #put(stored: StoredEntry): void {
-    const entry = entryFound(stored, () => stored.revision);
+    const entry = entryFound(stored, this.#adapters, () => stored.revision);
     this.#damage.repair(stored.ref);
     if ("where" in entry) this.#damage.add(entry);
     else this.#cache.set(entry);

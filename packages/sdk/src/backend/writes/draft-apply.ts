@@ -20,7 +20,7 @@ export function draftApply(
 ): Draft {
   domain.format(format);
   if (format !== "native") domain.size(body.length);
-  else domain.envelope(body.length, domain.maxBodyBytes);
+  else if (!isShared) domain.unreadEnvelope(body.length);
   const bytes = isShared ? body : copyBytes(body);
   const declared = declaredReference(adapters.select(format), bytes);
   const ref = domain.reference(declared);

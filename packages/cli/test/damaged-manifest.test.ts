@@ -1,0 +1,94 @@
+/** Changed bytes inside one stored manifest affect no other object. */
+
+import { readFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { createFsBackend } from "@engenho/backend-fs";
+import { createKubeApi } from "@engenho/kube-face";
+import { createAdapterRegistry, transcode } from "@engenho/sdk";
+import fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import { configMap, engenho, fileWith, temporaryDirectory } from "./support.ts";
+
+const collection = "/api/v1/namespaces/default/configmaps";
+
+describe.for(["json", "yaml"])("a manifest in %s", (format) => {
+  function manifest(name: string): Buffer {
+    const metadata = { name, namespace: "default", labels: { app: "web" } };
+    const json = JSON.stringify({
+      apiVersion: "v1",
+      kind: "ConfigMap",
+      metadata,
+      data: { k: "high" },
+    });
+    return Buffer.from(transcode(Buffer.from(json), "json", format, createAdapterRegistry()));
+  }
+
+  /** Returns a directory with `a` and `b`, after these bytes of `a` have been overwritten. */
+  async function storeAfter(changes: readonly (readonly [offset: number, byte: number])[]) {
+    const root = await temporaryDirectory();
+    {
+      await using store = await createFsBackend({ root, durability: "process" });
+      for (const name of ["a", "b"]) await store.apply(format, manifest(name));
+    }
+    const file = join(root, "ConfigMap/default/a.envelope");
+    const bytes = await readFile(file);
+    const start = bytes.indexOf(manifest("a"));
+    for (const [offset, byte] of changes) bytes[start + offset] = byte;
+    await writeFile(file, bytes);
+    return root;
+  }
+
+  test("with a syntax error is named by every command, and an apply repairs it", async () => {
+    const root = await storeAfter([[manifest("a").indexOf("high"), '"'.charCodeAt(0)]]);
+    const naming = expect.stringContaining("ConfigMap default/a");
+    const doctor = await engenho("doctor", root);
+    expect(doctor.status).not.toBe(0);
+    expect(doctor.stdout).toMatch(/ConfigMap default\/a is damaged.*engenho delete/);
+    expect(await engenho("get", "cm", "a", "-s", root)).toMatchObject({
+      status: 1,
+      stderr: naming,
+    });
+    expect(await engenho("get", "cm", "-o", "name", "-s", root)).toMatchObject({
+      stdout: "configmap/b",
+      stderr: naming,
+    });
+    await engenho("apply", "-f", await fileWith("a.yaml", configMap("a")), "-s", root);
+    expect(await engenho("doctor", root)).toMatchObject({ status: 0 });
+  });
+
+  test("with any changed bytes leaves its neighbour readable, and can be deleted", async () => {
+    const byte = fc.oneof(fc.nat(255), fc.constantFrom(...Buffer.from('"{}[]:,#-!&* \t\nb1')));
+    const change = fc.tuple(fc.noBias(fc.nat(manifest("a").length - 1)), byte);
+    const property = fc.asyncProperty(
+      fc.array(change, { minLength: 1, maxLength: 2 }),
+      async (changes) => {
+        const root = await storeAfter(changes);
+        {
+          await using store = await createFsBackend({ root });
+          await using api = await createKubeApi(store);
+          expect((await api.fetch(`${collection}/b`)).status).toBe(200);
+          const list = await api.fetch(collection);
+          const { items } = (await list.json()) as { items: { metadata: { name: string } }[] };
+          const listed = items
+            .map(({ metadata }) => metadata.name)
+            .filter((name) => name.length === 1);
+          expect(listed).toEqual(list.headers.has("warning") ? ["b"] : ["a", "b"]);
+          expect((await api.fetch(`${collection}?labelSelector=app`)).status).toBe(200);
+        }
+        expect((await engenho("get", "cm", "-s", root)).stdout).toMatch(/^b /m);
+        expect(await engenho("get", "cm", "b", "-s", root)).toMatchObject({ status: 0 });
+        expect(await engenho("delete", "cm", "a", "-s", root)).toMatchObject({ status: 0 });
+        expect(await engenho("get", "cm", "-o", "name", "-s", root)).toEqual({
+          status: 0,
+          stdout: "configmap/b",
+          stderr: "",
+        });
+      },
+    );
+    const renamed = manifest("a").findIndex((value, offset) => value !== manifest("b")[offset]);
+    await fc.assert(property, {
+      numRuns: process.env["SOAK"] === "true" ? 400 : 30,
+      examples: [[[[renamed, "b".charCodeAt(0)]]]],
+    });
+  });
+});
