@@ -138,6 +138,7 @@ const projects: readonly TestProjectInlineConfiguration[] = [
   project("bench", { testTimeout: hangsMs }),
   project("tests/repository", { isolate: false }),
   project("tests/docs", { testTimeout: hangsMs }),
+  project("tests/interop", { env: unsynced, testTimeout: hangsMs }),
   project("tests/platforms", { testTimeout: hangsMs }),
   project("tests/programs", { testTimeout: 1_800_000 }),
   project("tests/released", { include: ["*.test.ts"] }),

@@ -12,6 +12,7 @@ const namesByFolder: Readonly<Record<string, readonly string[]>> = {
   "packages/backend-postgres": ["**/*"],
   "packages/testbed": ["**/*"],
   "tests/docs": ["**/*"],
+  "tests/interop": ["**/*"],
   "tests/packaging": ["**/*"],
   "tests/platforms": ["**/*"],
   "tests/programs": ["**/*"],

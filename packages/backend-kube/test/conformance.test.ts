@@ -3,7 +3,6 @@
  * memory.
  */
 
-import { execFile } from "node:child_process";
 import { type Profile, requirements } from "@engenho/conformance";
 import { conformance } from "@engenho/conformance/vitest";
 import { etcd, kubeApiserver, serverForTests } from "@engenho/testbed";
@@ -33,26 +32,3 @@ if (server !== undefined) {
     requirements: requirements.filter(({ profile }) => ofReads.has(profile)),
   });
 }
-
-// The command finds this file's server in its environment.
-test.skipIf(server === undefined)(
-  "snapshots travel between a cluster and other stores",
-  // The command has its own timeout for a store that makes no progress.
-  { timeout: 0 },
-  async () => {
-    const subjects = [
-      "../../conformance/subjects/in-memory.ts",
-      // Every subject is paired with every other, so only the soak run has all of them.
-      ...(full ? ["../../backend-fs/conformance.ts", "../../backend-raft/conformance.ts"] : []),
-      "./interop-subject.ts",
-    ];
-    const command = ["../../conformance/src/cli/bin.ts", "interop", ...subjects];
-    const output = await new Promise<string>((resolve) => {
-      execFile(process.execPath, command, { cwd: import.meta.dirname }, (_, out, errors) =>
-        resolve(out + errors),
-      );
-    });
-    const { length } = subjects;
-    expect(output).toMatch(new RegExp(`(^.*( +identical){${length}} *\n){${length}}`, "m"));
-  },
-);

@@ -1,7 +1,7 @@
 /** For `conformance interop`: a store that holds most kinds of the example manifests. */
 
 import type { Subject } from "@engenho/conformance";
-import { kubeSubject } from "../conformance.ts";
+import { kubeSubject } from "../../packages/backend-kube/conformance.ts";
 
 const kinds = [
   "ConfigMap",
@@ -22,7 +22,7 @@ const kinds = [
   "StorageClass",
 ];
 
-const subject: Subject = {
+export const kube: Subject = {
   ...kubeSubject("kube-apiserver", { kinds }),
   // The server validates manifests, so the suite must not invent fields.
   manifest: {
@@ -31,6 +31,3 @@ const subject: Subject = {
     read: (_, body) => JSON.parse(new TextDecoder().decode(body)).data.value,
   },
 };
-
-// oxlint-disable-next-line import/no-default-export -- The command loads the default export.
-export default subject;
