@@ -5,20 +5,13 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { encodeEnvelope, type Revision, type StoredEntry } from "@engenho/sdk";
-import {
-  etcd,
-  type EtcdCluster,
-  type EtcdClusterOptions,
-  ManualClock,
-  serverForTests,
-  startEtcd,
-} from "@engenho/testbed";
+import { etcd, type EtcdCluster, ManualClock, serverForTests } from "@engenho/testbed";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { EtcdClient } from "../src/etcd/etcd-client.ts";
 import { layoutOf } from "../src/layout.ts";
 import { RaftDriver } from "../src/raft-driver.ts";
 import { clientTimeoutMs } from "./by-clock.ts";
-import { configMap, contentOf, failureOf, follow, gateway, open } from "./support.ts";
+import { configMap, contentOf, failureOf, follow, gateway, open, startCluster } from "./support.ts";
 
 const server = await serverForTests(etcd);
 
@@ -27,16 +20,8 @@ const credentials = { name: auth.username, password: auth.password };
 
 /** A cluster with authentication enabled. */
 async function start(flags: readonly string[] = []): Promise<EtcdCluster> {
-  const cluster = await startOpen({ flags });
+  const cluster = await startCluster(server, { flags });
   await askForUsers(cluster);
-  return cluster;
-}
-
-/** A cluster without authentication. */
-async function startOpen(options: Omit<EtcdClusterOptions, "server">): Promise<EtcdCluster> {
-  if (server === undefined) throw new Error("skipped without it");
-  const cluster = await startEtcd({ ...options, server });
-  onTestFinished(() => cluster.close());
   return cluster;
 }
 
@@ -125,7 +110,7 @@ describe.skipIf(server === undefined)("a store with a user", () => {
   });
 
   test("writes through another member if the current one issues no token", async () => {
-    const cluster = await startOpen({ size: 3 });
+    const cluster = await startCluster(server, { size: 3 });
     const follower = (cluster.members.indexOf(await cluster.leader()) + 1) % 3;
     await askForUsers(cluster);
     const { driver, clock } = await openWithoutToken(cluster, follower);
@@ -165,7 +150,7 @@ describe.skipIf(server === undefined)("a store with a user", () => {
   });
 
   test("on a cluster without authentication is advised to remove auth", async () => {
-    const cluster = await startOpen({});
+    const cluster = await startCluster(server);
     const failure = await failureOf(open(cluster, { auth }));
     expect(failure).toMatchObject({ code: "permission_denied", outcome: "none" });
     expect(failure.message).toContain("remove `auth`");

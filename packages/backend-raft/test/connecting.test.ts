@@ -6,14 +6,14 @@ import { connect, createServer, type AddressInfo, type Socket } from "node:net";
 import { promisify } from "node:util";
 import { Worker } from "node:worker_threads";
 import { type sendUnaryData, Server, ServerCredentials, status } from "@grpc/grpc-js";
-import { etcd, freePorts, ManualClock, serverForTests, startEtcd } from "@engenho/testbed";
+import { etcd, freePorts, ManualClock, serverForTests } from "@engenho/testbed";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { EtcdClient, outcomeCheckShare } from "../src/etcd/etcd-client.ts";
 import { etcdError } from "../src/etcd/etcd-error.ts";
 import { memberListCall, txnCall } from "../src/etcd/messages.ts";
 import { createRaftBackend } from "../src/index.ts";
 import { attemptMs, passFailures, pauseMs, refusal } from "./by-clock.ts";
-import { failureOf } from "./support.ts";
+import { failureOf, startCluster } from "./support.ts";
 
 const server = await serverForTests(etcd);
 
@@ -36,9 +36,7 @@ async function startMute(): Promise<string> {
 test.skipIf(server === undefined)(
   "a write that gets no connection goes to the next member",
   async () => {
-    if (server === undefined) throw new Error("skipped without it");
-    const cluster = await startEtcd({ server });
-    onTestFinished(() => cluster.close());
+    const cluster = await startCluster(server);
     const endpoints = [await startMute(), ...cluster.endpoints];
     const clock = new ManualClock();
     const client = new EtcdClient({ endpoints, timeoutMs: 9_000, clock });
@@ -58,9 +56,7 @@ const nameless = `http://${"a".repeat(64)}:2379`;
 test.skipIf(server === undefined)(
   "a write for a member whose name does not resolve goes to the next one",
   async () => {
-    if (server === undefined) throw new Error("skipped without it");
-    const cluster = await startEtcd({ server });
-    onTestFinished(() => cluster.close());
+    const cluster = await startCluster(server);
     const clock = new ManualClock();
     const endpoints = [nameless, ...cluster.endpoints];
     const client = new EtcdClient({ endpoints, timeoutMs: 9_000, clock });
@@ -190,9 +186,7 @@ test("opening with a silent server reports the timeout in one line", async () =>
 test.skipIf(server === undefined)(
   "a write waiting for a member that is removed goes to another one",
   async () => {
-    if (server === undefined) throw new Error("skipped without it");
-    const cluster = await startEtcd({ server });
-    onTestFinished(() => cluster.close());
+    const cluster = await startCluster(server);
     const clock = new ManualClock();
     onTestFinished(clock.run());
     const client = new EtcdClient({ endpoints: [await startMute()], timeoutMs: 9_000, clock });

@@ -4,17 +4,15 @@ import { createSocket } from "node:dgram";
 import { getServers, promises as dns, setServers } from "node:dns";
 import { once } from "node:events";
 import { inspect } from "node:util";
-import { etcd, serverForTests, startEtcd } from "@engenho/testbed";
+import { etcd, serverForTests } from "@engenho/testbed";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { createRaftBackend } from "../src/index.ts";
-import { configMap, failureOf, valueOf } from "./support.ts";
+import { configMap, failureOf, startCluster, valueOf } from "./support.ts";
 
 const server = await serverForTests(etcd);
 
 test.skipIf(server === undefined)("proxy environment variables are ignored", async () => {
-  if (server === undefined) throw new Error("skipped without it");
-  const cluster = await startEtcd({ server });
-  onTestFinished(() => cluster.close());
+  const cluster = await startCluster(server);
   for (const name of ["grpc_proxy", "http_proxy", "https_proxy"])
     vi.stubEnv(name, "http://127.0.0.1:9");
   onTestFinished(() => void vi.unstubAllEnvs());
@@ -25,9 +23,7 @@ test.skipIf(server === undefined)("proxy environment variables are ignored", asy
 });
 
 test.skipIf(server === undefined)("DNS TXT records are not queried", async () => {
-  if (server === undefined) throw new Error("skipped without it");
-  const cluster = await startEtcd({ server });
-  onTestFinished(() => cluster.close());
+  const cluster = await startCluster(server);
   const questions: Buffer[] = [];
   const nameServer = createSocket("udp4");
   nameServer.bind(0, "127.0.0.1");

@@ -1,13 +1,13 @@
 /** A change stream that is aborted before it has started. */
 
 import type { Draft } from "@engenho/sdk/internal";
-import { etcd, serverForTests, startEtcd } from "@engenho/testbed";
+import { etcd, serverForTests } from "@engenho/testbed";
 import { expect, onTestFinished, test } from "vitest";
 import { EtcdClient } from "../src/etcd/etcd-client.ts";
 import type { Call } from "../src/etcd/messages.ts";
 import { layoutOf } from "../src/layout.ts";
 import { RaftDriver } from "../src/raft-driver.ts";
-import { gateway, patientMs } from "./support.ts";
+import { gateway, patientMs, startCluster } from "./support.ts";
 
 const server = await serverForTests(etcd);
 
@@ -30,9 +30,7 @@ class GatedClient extends EtcdClient {
 test.skipIf(server === undefined)(
   "a change stream aborted while its member lags leaves no watch open",
   async () => {
-    if (server === undefined) throw new Error("skipped without it");
-    const cluster = await startEtcd({ server });
-    onTestFinished(() => cluster.close());
+    const cluster = await startCluster(server);
     const client = new GatedClient({ endpoints: cluster.endpoints, timeoutMs: patientMs });
     onTestFinished(() => client.close());
     const driver = new RaftDriver(client, layoutOf("test"));

@@ -3,22 +3,15 @@
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 import { encodeEnvelope, type Revision } from "@engenho/sdk";
-import { etcd, type EtcdCluster, serverForTests, startEtcd } from "@engenho/testbed";
+import { etcd, type EtcdCluster, serverForTests } from "@engenho/testbed";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { EtcdClient } from "../src/etcd/etcd-client.ts";
 import { createRaftBackend } from "../src/index.ts";
 import { layoutOf } from "../src/layout.ts";
 import { RaftDriver } from "../src/raft-driver.ts";
-import { configMap, contentOf, follow, open, patientMs } from "./support.ts";
+import { configMap, contentOf, follow, open, patientMs, startCluster } from "./support.ts";
 
 const server = await serverForTests(etcd);
-
-async function start(): Promise<EtcdCluster> {
-  if (server === undefined) throw new Error("skipped without it");
-  const cluster = await startEtcd({ server });
-  onTestFinished(() => cluster.close());
-  return cluster;
-}
 
 function driverOn({ endpoints }: EtcdCluster): RaftDriver {
   const driver = new RaftDriver(
@@ -64,7 +57,7 @@ async function openSwitch(first: EtcdCluster) {
 
 describe.skipIf(server === undefined)("a handle", () => {
   test("whose cluster was rolled back serves the current state and resets its watches", async () => {
-    const [before, after] = [await start(), await start()];
+    const [before, after] = [await startCluster(server), await startCluster(server)];
     const address = await openSwitch(before);
     const store = await createRaftBackend({ endpoints: [address.endpoint], prefix: "test" });
     onTestFinished(() => store.close());
@@ -82,7 +75,7 @@ describe.skipIf(server === undefined)("a handle", () => {
   });
 
   test("that abandons a load continues from its previous state", async () => {
-    const cluster = await start();
+    const cluster = await startCluster(server);
     const [driver, other] = [driverOn(cluster), driverOn(cluster)];
     const { position = 0n } = await driver.load();
     const { generation } = driver.diagnostics();
@@ -99,7 +92,7 @@ describe.skipIf(server === undefined)("a handle", () => {
   });
 
   test("gets every event from a new connection, whatever an old one still delivers", async () => {
-    const cluster = await start();
+    const cluster = await startCluster(server);
     const driver = driverOn(cluster);
     const { position: from = 0n } = await driver.load();
     const iterators = [];

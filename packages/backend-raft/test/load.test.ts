@@ -4,14 +4,14 @@ import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 import { inspect } from "node:util";
 import type { Draft } from "@engenho/sdk/internal";
-import { etcd, serverForTests, startEtcd } from "@engenho/testbed";
+import { etcd, serverForTests } from "@engenho/testbed";
 import { expect, onTestFinished, test } from "vitest";
 import { EtcdClient } from "../src/etcd/etcd-client.ts";
 import { type Call, rangeCall } from "../src/etcd/messages.ts";
 import { createRaftBackend } from "../src/index.ts";
 import { layoutOf } from "../src/layout.ts";
 import { RaftDriver } from "../src/raft-driver.ts";
-import { configMap, open, patientMs } from "./support.ts";
+import { configMap, open, patientMs, startCluster } from "./support.ts";
 
 const server = await serverForTests(etcd);
 
@@ -47,9 +47,7 @@ async function slowly(endpoint: string): Promise<string> {
 }
 
 test.skipIf(server === undefined)("a store whose first page times out still opens", async () => {
-  if (server === undefined) throw new Error("skipped without it");
-  const cluster = await startEtcd({ server });
-  onTestFinished(() => cluster.close());
+  const cluster = await startCluster(server);
   const source = await open(cluster);
   const large = "x".repeat(500_000);
   for (let i = 0; i < 40; i++) await source.apply("json", configMap(`name${i}`, large));
@@ -79,9 +77,7 @@ class PagingClient extends EtcdClient {
 }
 
 test.skipIf(server === undefined)("an aborted load requests no more pages", async () => {
-  if (server === undefined) throw new Error("skipped without it");
-  const cluster = await startEtcd({ server });
-  onTestFinished(() => cluster.close());
+  const cluster = await startCluster(server);
   const source = await open(cluster);
   for (let i = 0; i < 20; i++) await source.apply("json", configMap(`name${i}`));
   const client = new PagingClient({ endpoints: cluster.endpoints, timeoutMs: patientMs });

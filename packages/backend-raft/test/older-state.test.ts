@@ -4,22 +4,28 @@ import { cpSync, renameSync, rmSync } from "node:fs";
 import { status } from "@grpc/grpc-js";
 import { createBackend, encodeEnvelope, type Revision, type StoreBackend } from "@engenho/sdk";
 import type { Draft } from "@engenho/sdk/internal";
-import { etcd, serverForTests, startEtcd } from "@engenho/testbed";
+import { etcd, serverForTests } from "@engenho/testbed";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { EtcdClient } from "../src/etcd/etcd-client.ts";
 import { type Call, groupCall, rangeCall, type WatchResponse } from "../src/etcd/messages.ts";
 import { layoutOf } from "../src/layout.ts";
 import { RaftDriver } from "../src/raft-driver.ts";
 import { describeValue } from "../src/describe-value.ts";
-import { configMap, contentOf, failureOf, open, patientMs, valueOf } from "./support.ts";
+import {
+  configMap,
+  contentOf,
+  failureOf,
+  open,
+  patientMs,
+  startCluster,
+  valueOf,
+} from "./support.ts";
 
 const server = await serverForTests(etcd);
 
 /** A single-member cluster whose state can be saved and restored. */
 async function start() {
-  if (server === undefined) throw new Error("skipped without it");
-  const cluster = await startEtcd({ server });
-  onTestFinished(() => cluster.close());
+  const cluster = await startCluster(server);
   const [member] = cluster.members;
   if (member === undefined) throw new Error("a cluster without members");
   const kept = `${member.dataDirectory}.kept`;

@@ -4,17 +4,9 @@
  */
 
 import { once } from "node:events";
-import {
-  type EtcdCluster,
-  type FoundServer,
-  newestEtcd,
-  oldestEtcd,
-  oldestEtcd36,
-  serverForTests,
-  startEtcd,
-} from "@engenho/testbed";
-import { describe, expect, onTestFinished, test } from "vitest";
-import { configMap, contentOf, failureOf, gateway, open } from "./support.ts";
+import { newestEtcd, oldestEtcd, oldestEtcd36, serverForTests } from "@engenho/testbed";
+import { describe, expect, test } from "vitest";
+import { configMap, contentOf, failureOf, gateway, open, startCluster } from "./support.ts";
 
 const isCi = process.env["CI"] === "true";
 if (!isCi) console.warn("testbed: SKIPPED the oldest and the newest etcd, which are for CI=true");
@@ -22,21 +14,11 @@ const oldest = isCi ? await serverForTests(oldestEtcd) : undefined;
 const oldest36 = isCi ? await serverForTests(oldestEtcd36) : undefined;
 const newest = isCi ? await serverForTests(newestEtcd) : undefined;
 
-async function start(
-  server: FoundServer | undefined,
-  flags: readonly string[] = [],
-): Promise<EtcdCluster> {
-  if (server === undefined) throw new Error("skipped without it");
-  const cluster = await startEtcd({ server, flags });
-  onTestFinished(() => cluster.close());
-  return cluster;
-}
-
 test.skipIf(oldest === undefined)(
   "the oldest etcd causes a warning that names the version to upgrade to",
   async () => {
     const warning = once(process, "warning");
-    await open(await start(oldest));
+    await open(await startCluster(oldest));
     const [{ code, message }] = await warning;
     expect(code).toBe("ENGENHO_OLD_ETCD");
     expect(message).toMatch(/^etcd 3\.5\.13 .* update it to 3\.5\.29 or later$/);
@@ -50,7 +32,9 @@ describe.skipIf(!isCi).each([
 ] as const)("on the %s etcd, concurrent writes", (_name, server) => {
   test("are refused when the database is full, as single ones are", async () => {
     const mib = 1024 * 1024;
-    const store = await open(await start(server, ["--quota-backend-bytes", String(8 * mib)]));
+    const store = await open(
+      await startCluster(server, { flags: ["--quota-backend-bytes", String(8 * mib)] }),
+    );
     const value = "x".repeat(100_000);
     const writeSome = (round: number) =>
       Promise.allSettled(
@@ -68,7 +52,7 @@ describe.skipIf(!isCi).each([
   });
 
   test("are refused to a user who may only read", async () => {
-    const cluster = await start(server);
+    const cluster = await startCluster(server);
     const [endpoint = ""] = cluster.endpoints;
     const owner = await open(cluster);
     await Promise.all(["a", "b"].map((name) => owner.apply("json", configMap(name, "1"))));

@@ -1,14 +1,14 @@
 /** An idle cluster. */
 
 import { createBackend } from "@engenho/sdk";
-import { etcd, ManualClock, serverForTests, startEtcd } from "@engenho/testbed";
+import { etcd, ManualClock, serverForTests } from "@engenho/testbed";
 import { expect, onTestFinished, test } from "vitest";
 import { EtcdClient } from "../src/etcd/etcd-client.ts";
 import type { WatchResponse } from "../src/etcd/messages.ts";
 import { layoutOf } from "../src/layout.ts";
 import { RaftDriver } from "../src/raft-driver.ts";
 import { silentMs } from "./by-clock.ts";
-import { configMap, contentOf } from "./support.ts";
+import { configMap, contentOf, startCluster } from "./support.ts";
 
 const server = await serverForTests(etcd);
 
@@ -51,9 +51,7 @@ class NotingClient extends EtcdClient {
 test.skipIf(server === undefined)(
   "keeps its watches, starts each stream at most twice, and gets no duplicate events",
   async () => {
-    if (server === undefined) throw new Error("skipped without it");
-    const cluster = await startEtcd({ server });
-    onTestFinished(() => cluster.close());
+    const cluster = await startCluster(server);
     const clock = new ManualClock();
     const client = new NotingClient({ endpoints: cluster.endpoints, timeoutMs: 5_000, clock });
     const driver = new RaftDriver(client, layoutOf("test"));

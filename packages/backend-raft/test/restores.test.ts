@@ -3,7 +3,7 @@
 import { inspect } from "node:util";
 import { encodeEnvelope, type Revision, type StoredEntry } from "@engenho/sdk";
 import type { Draft } from "@engenho/sdk/internal";
-import { etcd, serverForTests, startEtcd } from "@engenho/testbed";
+import { etcd, serverForTests } from "@engenho/testbed";
 import { expect, onTestFinished, test } from "vitest";
 import { EtcdClient } from "../src/etcd/etcd-client.ts";
 import { type Call, compareTarget, rangeCall, txnCall } from "../src/etcd/messages.ts";
@@ -11,7 +11,7 @@ import { layoutOf } from "../src/layout.ts";
 import { currentGeneration, isCurrent, newGenerationId } from "../src/load-generation.ts";
 import { RaftDriver } from "../src/raft-driver.ts";
 import { writeGeneration } from "../src/write-generation.ts";
-import { failureOf, patientMs } from "./support.ts";
+import { failureOf, patientMs, startCluster } from "./support.ts";
 
 const server = await serverForTests(etcd);
 
@@ -40,9 +40,7 @@ class InterruptedClient extends EtcdClient {
 test.skipIf(server === undefined)(
   "a restore's cleanup keeps what the next restore has written meanwhile",
   async () => {
-    if (server === undefined) throw new Error("skipped without it");
-    const cluster = await startEtcd({ server });
-    onTestFinished(() => cluster.close());
+    const cluster = await startCluster(server);
     const options = { endpoints: cluster.endpoints, timeoutMs: patientMs };
     const [slow, fast] = [new InterruptedClient(options), new EtcdClient(options)];
     onTestFinished(async () => void (await Promise.all([slow.close(), fast.close()])));
@@ -81,9 +79,7 @@ class OvertakenClient extends EtcdClient {
 test.skipIf(server === undefined)(
   "a restore that loses to another one deletes what it wrote",
   async () => {
-    if (server === undefined) throw new Error("skipped without it");
-    const cluster = await startEtcd({ server });
-    onTestFinished(() => cluster.close());
+    const cluster = await startCluster(server);
     const options = { endpoints: cluster.endpoints, timeoutMs: patientMs };
     const [slow, fast] = [new OvertakenClient(options), new EtcdClient(options)];
     onTestFinished(async () => void (await Promise.all([slow.close(), fast.close()])));
@@ -101,9 +97,7 @@ test.skipIf(server === undefined)(
 test.skipIf(server === undefined)(
   "the next restore deletes the leftovers of an interrupted one",
   async () => {
-    if (server === undefined) throw new Error("skipped without it");
-    const cluster = await startEtcd({ server });
-    onTestFinished(() => cluster.close());
+    const cluster = await startCluster(server);
     const options = { endpoints: cluster.endpoints, timeoutMs: patientMs };
     const [client, plain] = [new EtcdClient(options), new EtcdClient(options)];
     onTestFinished(() => plain.close());
@@ -127,9 +121,7 @@ test.skipIf(server === undefined)(
 test.skipIf(server === undefined)(
   "a restore's cleanup does not touch a store that was deleted and recreated",
   async () => {
-    if (server === undefined) throw new Error("skipped without it");
-    const cluster = await startEtcd({ server });
-    onTestFinished(() => cluster.close());
+    const cluster = await startCluster(server);
     const options = { endpoints: cluster.endpoints, timeoutMs: patientMs };
     const [late, plain] = [new EtcdClient(options), new EtcdClient(options)];
     onTestFinished(async () => void (await Promise.all([late.close(), plain.close()])));
@@ -149,9 +141,7 @@ test.skipIf(server === undefined)(
 test.skipIf(server === undefined)(
   "a range larger than one batch is deleted completely",
   async () => {
-    if (server === undefined) throw new Error("skipped without it");
-    const cluster = await startEtcd({ server });
-    onTestFinished(() => cluster.close());
+    const cluster = await startCluster(server);
     const client = new EtcdClient({ endpoints: cluster.endpoints, timeoutMs: patientMs });
     onTestFinished(() => client.close());
     const layout = layoutOf("store");
@@ -169,10 +159,8 @@ test.skipIf(server === undefined)(
 );
 
 test.skipIf(server === undefined)("a failed restore deletes what it wrote", async () => {
-  if (server === undefined) throw new Error("skipped without it");
   const flags = ["--quota-backend-bytes", String(4 * 1024 * 1024)];
-  const cluster = await startEtcd({ server, flags });
-  onTestFinished(() => cluster.close());
+  const cluster = await startCluster(server, { flags });
   const client = new EtcdClient({ endpoints: cluster.endpoints, timeoutMs: patientMs });
   onTestFinished(() => client.close());
   const layout = layoutOf("store");

@@ -1,12 +1,28 @@
 /** Shared test helpers. */
 
 import { BackendError, type StoreBackend, type Watch } from "@engenho/sdk";
-import type { EtcdCluster } from "@engenho/testbed";
+import {
+  type EtcdCluster,
+  type EtcdClusterOptions,
+  type FoundServer,
+  startEtcd,
+} from "@engenho/testbed";
 import { onTestFinished } from "vitest";
 import { createRaftBackend, type RaftBackendOptions } from "../src/index.ts";
 
 /** A timeout longer than any test, for calls that must succeed however busy the machine is. */
 export const patientMs = 600_000;
+
+/** A cluster, stopped when the test ends. Without a server, the test must be skipped. */
+export async function startCluster(
+  server: FoundServer | undefined,
+  options: Omit<EtcdClusterOptions, "server"> = {},
+): Promise<EtcdCluster> {
+  if (server === undefined) throw new Error("there is no etcd: give this test a skipIf");
+  const cluster = await startEtcd({ ...options, server });
+  onTestFinished(() => cluster.close());
+  return cluster;
+}
 
 /** A store on the cluster, closed when the test ends. */
 export async function open(

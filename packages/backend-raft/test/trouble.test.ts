@@ -2,21 +2,22 @@
 
 import { cpSync, renameSync, rmSync } from "node:fs";
 import type { BackendError, Cursor, StoreBackend } from "@engenho/sdk";
-import { etcd, type EtcdCluster, ManualClock, serverForTests, startEtcd } from "@engenho/testbed";
+import { etcd, type EtcdCluster, ManualClock, serverForTests } from "@engenho/testbed";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { EtcdClient } from "../src/etcd/etcd-client.ts";
 import { attemptMs, clientTimeoutMs, feedTimeoutMs, openByClock, refusal } from "./by-clock.ts";
-import { configMap, contentOf, failureOf, follow, gateway, open, valueOf } from "./support.ts";
+import {
+  configMap,
+  contentOf,
+  failureOf,
+  follow,
+  gateway,
+  open,
+  startCluster,
+  valueOf,
+} from "./support.ts";
 
 const server = await serverForTests(etcd);
-
-/** A cluster for one test. */
-async function start(size: number, flags: readonly string[] = []): Promise<EtcdCluster> {
-  if (server === undefined) throw new Error("skipped without it");
-  const cluster = await startEtcd({ server, size, flags });
-  onTestFinished(() => cluster.close());
-  return cluster;
-}
 
 /** The endpoints, with this one first. */
 function beginningWith({ endpoints }: EtcdCluster, index: number): readonly string[] {
@@ -37,7 +38,7 @@ describe.skipIf(server === undefined)("a store", () => {
   test.each(["kill", "pause"] as const)(
     "whose watched member fails (%s) emits every change once",
     async (fault) => {
-      const cluster = await start(3);
+      const cluster = await startCluster(server, { size: 3 });
       const leader = cluster.members.indexOf(await cluster.leader());
       const follower = (leader + 1) % 3;
       const writer = await open(cluster, { endpoints: beginningWith(cluster, leader) });
@@ -60,7 +61,7 @@ describe.skipIf(server === undefined)("a store", () => {
   );
 
   test("that missed compacted revisions resets its watches", async () => {
-    const cluster = await start(1);
+    const cluster = await startCluster(server, { size: 1 });
     const [member] = cluster.members;
     const writer = await open(cluster);
     const reader = await open(cluster);
@@ -85,7 +86,7 @@ describe.skipIf(server === undefined)("a store", () => {
 
   /** A store on three members, with a test clock that follows real time. */
   async function openOnThree() {
-    const cluster = await start(3);
+    const cluster = await startCluster(server, { size: 3 });
     const clock = new ManualClock();
     onTestFinished(clock.run());
     const { endpoints } = cluster;
@@ -132,7 +133,7 @@ describe.skipIf(server === undefined)("a store", () => {
   });
 
   test("that was restored to an earlier state reloads and serves no stale data", async () => {
-    const cluster = await start(1);
+    const cluster = await startCluster(server, { size: 1 });
     const [member] = cluster.members;
     if (member === undefined) throw new Error("a cluster without members");
     const clock = new ManualClock();
@@ -202,7 +203,7 @@ describe.skipIf(server === undefined)("a store", () => {
   });
 
   test("loses no acknowledged write when the leader is killed or stalls", async () => {
-    const cluster = await start(3);
+    const cluster = await startCluster(server, { size: 3 });
     const store = await open(cluster);
     const acknowledged = new Map<string, number>();
     const attempted = new Map<string, number>();
@@ -253,7 +254,8 @@ describe.skipIf(server === undefined)("a store", () => {
   });
 
   test("on a full disk is no_space, with nothing changed, and can be read", async () => {
-    const cluster = await start(1, ["--quota-backend-bytes", String(4 * 1024 * 1024)]);
+    const flags = ["--quota-backend-bytes", String(4 * 1024 * 1024)];
+    const cluster = await startCluster(server, { size: 1, flags });
     const store = await open(cluster);
     await store.apply("json", configMap("kept", "1"));
     const fill = async (): Promise<never> => {
@@ -267,7 +269,8 @@ describe.skipIf(server === undefined)("a store", () => {
   });
 
   test("on a full disk still deletes, even concurrently with applies", async () => {
-    const cluster = await start(1, ["--quota-backend-bytes", String(4 * 1024 * 1024)]);
+    const flags = ["--quota-backend-bytes", String(4 * 1024 * 1024)];
+    const cluster = await startCluster(server, { size: 1, flags });
     const store = await open(cluster);
     const names = Array.from({ length: 16 }, (_, i) => `name${i}`);
     for (const name of names) await store.apply("json", configMap(name, "1"));
@@ -284,7 +287,8 @@ describe.skipIf(server === undefined)("a store", () => {
   });
 
   test("whose disk fills under many writes never reports outcome none for an applied write", async () => {
-    const cluster = await start(1, ["--quota-backend-bytes", String(4 * 1024 * 1024)]);
+    const flags = ["--quota-backend-bytes", String(4 * 1024 * 1024)];
+    const cluster = await startCluster(server, { size: 1, flags });
     const handles = await Promise.all(Array.from({ length: 4 }, () => open(cluster)));
     const outcomes = new Map<string, string>();
     const writer = async (store: StoreBackend, id: string): Promise<void> => {
@@ -311,7 +315,7 @@ describe.skipIf(server === undefined)("a store", () => {
   });
 
   test("with rejected credentials is permission_denied, without revealing the password", async () => {
-    const cluster = await start(1);
+    const cluster = await startCluster(server, { size: 1 });
     const endpoint = cluster.endpoints[0] ?? "";
     await gateway(endpoint, "auth/user/add", { name: "root", password: "secret-word" });
     await gateway(endpoint, "auth/user/grant", { user: "root", role: "root" });
@@ -335,14 +339,14 @@ describe.skipIf(server === undefined)("a store", () => {
   });
 
   test("with no responding member is unavailable at open", async () => {
-    const cluster = await start(1);
+    const cluster = await startCluster(server, { size: 1 });
     await cluster.members[0]?.kill();
     const failure = await refusal(cluster);
     expect(failure).toMatchObject({ code: "unavailable", verb: "open", retryable: true });
   });
 
   test("with one refusing and one stalled member is unavailable, in either order", async () => {
-    const cluster = await start(2);
+    const cluster = await startCluster(server, { size: 2 });
     await cluster.members[0]?.kill();
     cluster.members[1]?.pause();
     for (const first of [0, 1]) {

@@ -17,7 +17,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vit
 import { EtcdClient } from "../src/etcd/etcd-client.ts";
 import type { Call } from "../src/etcd/messages.ts";
 import { type GroupedWrite, WriteGroups } from "../src/write-groups.ts";
-import { configMap, contentOf, open, patientMs } from "./support.ts";
+import { configMap, contentOf, open, patientMs, startCluster } from "./support.ts";
 
 const server = await serverForTests(etcd);
 
@@ -89,9 +89,7 @@ describe.skipIf(server === undefined)("concurrent writes", () => {
     ["--max-request-bytes=262144", 10_000],
     ["--max-request-bytes=65536", 10_000], // gRPC refuses these groups, before etcd sees them.
   ])("succeed when an operator has lowered a limit: %s", async (flag, length) => {
-    if (server === undefined) throw new Error("skipped without it");
-    const small = await startEtcd({ server, size: 1, flags: [flag] });
-    onTestFinished(() => small.close());
+    const small = await startCluster(server, { size: 1, flags: [flag] });
     const store = await open(small);
     const all = Array.from({ length: 64 }, (_, i) => [`n${i}`, "x".repeat(length)] as const);
     await Promise.all(all.map(([name, value]) => store.apply("json", configMap(name, value))));

@@ -1,12 +1,12 @@
 /** The positions that the driver reports for its writes. */
 
 import { encodeEnvelope, type Revision, type StoredEntry } from "@engenho/sdk";
-import { etcd, serverForTests, startEtcd } from "@engenho/testbed";
+import { etcd, serverForTests } from "@engenho/testbed";
 import { expect, onTestFinished, test } from "vitest";
 import { EtcdClient } from "../src/etcd/etcd-client.ts";
 import { layoutOf } from "../src/layout.ts";
 import { RaftDriver } from "../src/raft-driver.ts";
-import { patientMs } from "./support.ts";
+import { patientMs, startCluster } from "./support.ts";
 
 const server = await serverForTests(etcd);
 const refOf = (name: string) => ({ kind: "ConfigMap", namespace: "default", name });
@@ -19,9 +19,7 @@ const entry = (name: string): StoredEntry => ({
 test.skipIf(server === undefined)(
   "a lone write reports the previous position; a grouped or no-op write does not",
   async () => {
-    if (server === undefined) throw new Error("skipped without it");
-    const cluster = await startEtcd({ server });
-    onTestFinished(() => cluster.close());
+    const cluster = await startCluster(server);
     const client = new EtcdClient({ endpoints: cluster.endpoints, timeoutMs: patientMs });
     const driver = new RaftDriver(client, layoutOf("store"));
     onTestFinished(() => driver.close());
