@@ -2,7 +2,7 @@
 
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
-import { createInMemoryBackend, type StoreBackend } from "@engenho/sdk";
+import { createInMemoryBackend, type FormatAdapter, type StoreBackend } from "@engenho/sdk";
 import { loadSnapshot, saveSnapshot } from "@engenho/sdk/sealed";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { openFsReadOnly } from "../src/index.ts";
@@ -110,4 +110,20 @@ test("snapshots round-trip through the memory backend, as bytes and as a file", 
   await loadSnapshot(target, path);
   expect(await stateOf(target)).toBe(await stateOf(source));
   expect(envelopes(join(directory, "target"))).toEqual(envelopes(root));
+});
+
+test("a resource in an added format survives a reopen", async () => {
+  const root = makeDirectory();
+  const note: FormatAdapter = {
+    name: "note",
+    format: "note",
+    reference: (body) => ({ kind: "Note", name: new TextDecoder().decode(body) }),
+  };
+  const first = await open(root, { adapters: [note] });
+  await first.apply("note", new TextEncoder().encode("todo"));
+  await first.close();
+
+  const second = await open(root, { adapters: [note] });
+  const { body } = await second.get({ kind: "Note", name: "todo" }, "note");
+  expect(new TextDecoder().decode(body)).toBe("todo");
 });
