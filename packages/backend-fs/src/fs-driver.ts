@@ -13,13 +13,13 @@ import {
   type Revision,
   type StoredEntry,
 } from "@engenho/sdk";
+import { mapLimited } from "@engenho/sdk/internal";
 import type { Change } from "./commit/commit-batch.ts";
 import { FsyncQueue } from "./commit/fsync-queue.ts";
 import type { FsDiagnostics } from "./diagnostics.ts";
 import type { DurableTree } from "./durable-tree.ts";
 import type { PlatformFindings } from "./evidence/examine-platform.ts";
 import { foundEntries } from "./found-entries.ts";
-import { forEachLimited } from "./for-each-limited.ts";
 import { errnoOf } from "./errno.ts";
 import { fsError, unlessMissing } from "./fs-error.ts";
 import { Journal } from "./journal/journal.ts";
@@ -286,7 +286,7 @@ export class FsDriver implements Driver {
    */
   async #syncListed(directories: Iterable<string>): Promise<void> {
     if (this.#isListed) return;
-    await forEachLimited(directories, directoriesAtOnce, async (directory) => {
+    await mapLimited([...directories], directoriesAtOnce, async (directory) => {
       try {
         await this.#tree.syncDirectories([directory]);
       } catch (error) {

@@ -7,9 +7,9 @@ import {
   defaultCapabilities,
   type StoredEntry,
 } from "@engenho/sdk";
+import { mapLimited } from "@engenho/sdk/internal";
 import { errnoOf } from "./errno.ts";
 import { fsError, isResourceExhaustion } from "./fs-error.ts";
-import { forEachLimited } from "./for-each-limited.ts";
 import { envelopeExtension, type Layout, type PlacedFile, storePath } from "./layout.ts";
 import { lockFile } from "./root-lock.ts";
 import { checkInnerStore } from "./nested-stores.ts";
@@ -135,8 +135,8 @@ export async function loadTree(
     if (++read % progressStep === 0 && read < count) onProgress({ found: count, read });
   };
   onProgress({ found: count, read });
-  await forEachLimited(
-    requestsFor(walk.envelopes),
+  await mapLimited(
+    [...requestsFor(walk.envelopes)],
     Math.min(requestsAtOnce, Math.ceil(count / filesPerThread)),
     async ({ directory, names }) => {
       for (let at = 0; at < names.length;) {
@@ -227,7 +227,7 @@ export async function walkTree(root: string, reader: TreeReader): Promise<Walk> 
   let level: string[] = ["."];
   while (level.length > 0) {
     const next: string[] = [];
-    await forEachLimited(level, requestsAtOnce, async (directory) => {
+    await mapLimited(level, requestsAtOnce, async (directory) => {
       const listing = await listDirectory(root, reader, directory, walk);
       if (listing?.files.includes(metaFile) === true) {
         await checkInnerStore(root, directory);

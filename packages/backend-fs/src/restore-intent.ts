@@ -6,11 +6,11 @@
 import { access, constants } from "node:fs/promises";
 import { join, posix } from "node:path";
 import { BackendError, type StoreFailedError } from "@engenho/sdk";
+import { mapLimited } from "@engenho/sdk/internal";
 import type { NewFile } from "./commit/job.ts";
 import type { DurableTree } from "./durable-tree.ts";
 import { errnoOf } from "./errno.ts";
 import { fsError } from "./fs-error.ts";
-import { forEachLimited } from "./for-each-limited.ts";
 import { isTreePath, restoreDirectory } from "./internal-directories.ts";
 import { readRegularFile } from "./read-regular-file.ts";
 
@@ -174,7 +174,7 @@ async function commit(tree: DurableTree): Promise<void> {
 async function rollForward(tree: DurableTree, intent: RestoreIntent): Promise<void> {
   await tree.makeParents(intent.put);
   const touched = new Set<string>();
-  await forEachLimited(intent.put.entries(), filesAtOnce, async ([number, path]) => {
+  await mapLimited(intent.put, filesAtOnce, async (path, number) => {
     const moved = await tree.renameIfThere(stagedFile(number), path);
     if (!moved && !(await tree.hasFile(path)))
       throw damagedIntent(tree.absolute(stagedFile(number)));

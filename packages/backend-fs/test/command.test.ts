@@ -15,10 +15,10 @@ import {
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { stripVTControlCharacters } from "node:util";
+import { writeOutputFile } from "@engenho/sdk/internal";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { main } from "../src/cli/main.ts";
 import type * as probes from "../src/cli/probe-root.ts";
-import { writeAtomically } from "../src/cli/write-atomically.ts";
 import { platformSections } from "../src/cli/platform-sections.ts";
 import type { PlatformFindings } from "../src/evidence/examine-platform.ts";
 import { fillUp, mountFilesystem } from "./mounted-filesystem.ts";
@@ -118,8 +118,9 @@ test("an exclusive write creates the file or fails, also on filesystems without 
 }) => {
   const directory = await mountFilesystem("exfat", skip);
   const path = profileIn(directory);
-  await writeAtomically(path, "first", false);
-  expect((await failureOf(writeAtomically(path, "second", false))).code).toBe("conflict");
+  const options = { mode: 0o644, replaces: false };
+  expect(await writeOutputFile(path, "first", options)).toBe(true);
+  expect(await writeOutputFile(path, "second", options)).toBe(false);
   expect(readFileSync(path, "utf8")).toBe("first");
   expect(readdirSync(directory)).toEqual(["profile.json"]);
 });

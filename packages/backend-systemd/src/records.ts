@@ -5,7 +5,7 @@
 
 import { createHash, randomUUID } from "node:crypto";
 import { closeSync, constants, existsSync, openSync } from "node:fs";
-import { mkdir, open, readdir, readFile, rm } from "node:fs/promises";
+import { mkdir, readdir, readFile, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import {
   BackendError,
@@ -16,7 +16,7 @@ import {
   StoreFailedError,
 } from "@engenho/sdk";
 import { fileError, removeFile, replaceFile } from "@engenho/sdk/files";
-import { tryLock } from "@engenho/sdk/internal";
+import { syncDirectory, tryLock } from "@engenho/sdk/internal";
 
 /** The format version, which is the first word of every file. */
 const version = "engenho-systemd/1";
@@ -60,7 +60,7 @@ export class Records {
     try {
       if (!tryLock(lock, import.meta.url)) throw lockedError(directory);
       // These directories, and renames that a killed process made in them, may not be durable yet.
-      await Promise.all([...new Set(kindDirectories.flatMap(withParents))].map(syncDirectory));
+      await Promise.all([...new Set(kindDirectories.flatMap(withParents))].map(syncIfAllowed));
       return new Records(
         directory,
         lock,
@@ -152,18 +152,12 @@ function withParents(path: string): readonly string[] {
   return path === "/" ? [path] : [path, ...withParents(dirname(path))];
 }
 
-async function syncDirectory(path: string): Promise<void> {
-  let directory;
-  try {
-    directory = await open(path);
-    await directory.sync();
-  } catch (error) {
-    // A parent of the store may belong to another user, or be on a filesystem without fsync, such
-    // as /proc.
-    if (!/^(EACCES|EINVAL|EROFS)$/.test((error as NodeJS.ErrnoException).code ?? "")) throw error;
-  } finally {
-    await directory?.close();
-  }
+/**
+ * A parent of the store may belong to another user, or be on a filesystem without fsync, such as
+ * /proc.
+ */
+function syncIfAllowed(path: string): Promise<void> {
+  return syncDirectory(path, ["EACCES", "EINVAL", "EROFS"]);
 }
 
 function lockedError(directory: string): BackendError {

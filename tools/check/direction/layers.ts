@@ -250,6 +250,7 @@ export const layers: readonly Layer[] = [
     uses: ["cli"],
     packages: [
       SDK,
+      CONFORMANCE,
       TESTBED,
       "@engenho/backend-fs",
       "@engenho/backend-raft",

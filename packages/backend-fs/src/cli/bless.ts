@@ -6,13 +6,14 @@
 import { lstat, realpath } from "node:fs/promises";
 import { basename, dirname, join, relative } from "node:path";
 import { BackendError } from "@engenho/sdk";
+import { syncDirectory, writeOutputFile } from "@engenho/sdk/internal";
 import { admit, defaultDurability } from "../evidence/admission.ts";
 import { encodeProfile, profileOf, readProfile } from "../evidence/platform-profile.ts";
 import { fsError, unlessMissing } from "../fs-error.ts";
+import { isWindows } from "../windows.ts";
 import type { Command, Request } from "./command.ts";
 import { platformSections } from "./platform-sections.ts";
 import { existingDirectory, probeRoot } from "./probe-root.ts";
-import { writeAtomically } from "./write-atomically.ts";
 
 /**
  * Fails if the filesystem is unsupported or the profile would be inside the root. Overwrites only
@@ -30,7 +31,7 @@ export const bless: Command = {
     const admission = admit(root, evidence, durability);
     // If a file has appeared at the target in the meantime, it may not be a profile: do not replace
     // it.
-    await writeAtomically(target, encodeProfile(profileOf(evidence, admission)), exists);
+    await writeProfile(target, encodeProfile(profileOf(evidence, admission)), exists);
     return {
       status: 0,
       lines: {
@@ -57,8 +58,7 @@ async function targetOf(
     if (directory === undefined)
       throw new BackendError("not_found", `the directory ${dirname(profile)} does not exist`);
     const exists = (await unlessMissing(lstat(profile))) !== undefined;
-    if (exists && !force)
-      throw new BackendError("conflict", `${profile} already exists; use --force to replace it`);
+    if (exists && !force) throw alreadyExists(profile);
     if (exists) await assertProfile(profile);
     const target = exists ? await realpath(profile) : join(directory, basename(profile));
     const fromRoot = relative(await existingDirectory(root), target);
@@ -81,4 +81,19 @@ async function assertProfile(path: string): Promise<void> {
     const what = `${path} is not a valid profile, so --force does not replace it; remove it yourself or choose another path`;
     throw new BackendError("conflict", `${what} (${error.reason})`, { cause: error });
   }
+}
+
+async function writeProfile(path: string, text: string, replaces: boolean): Promise<void> {
+  try {
+    const isWritten = await writeOutputFile(path, text, { mode: 0o644, replaces });
+    if (!isWritten) throw alreadyExists(path);
+    // Windows cannot fsync a directory.
+    if (!isWindows) await syncDirectory(dirname(path));
+  } catch (error) {
+    throw fsError(error, `write ${path}`);
+  }
+}
+
+function alreadyExists(path: string): BackendError {
+  return new BackendError("conflict", `${path} already exists; use --force to replace it`);
 }

@@ -4,8 +4,8 @@
  */
 
 import { posix } from "node:path";
+import { mapLimited } from "@engenho/sdk/internal";
 import type { DurableTree } from "../durable-tree.ts";
-import { forEachLimited } from "../for-each-limited.ts";
 
 interface Waiting {
   readonly path: string;
@@ -44,7 +44,7 @@ export class FsyncQueue {
 
   async #confirm(batch: readonly Waiting[]): Promise<void> {
     const synced: Waiting[] = [];
-    await forEachLimited(batch, filesAtOnce, async (waiting) => {
+    await mapLimited(batch, filesAtOnce, async (waiting) => {
       try {
         await this.#tree.syncFile(waiting.path);
         synced.push(waiting);

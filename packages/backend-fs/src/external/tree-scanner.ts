@@ -5,8 +5,8 @@
 
 import { lstat } from "node:fs/promises";
 import type { StoreChange } from "@engenho/sdk";
+import { mapLimited } from "@engenho/sdk/internal";
 import type { DurableTree } from "../durable-tree.ts";
-import { forEachLimited } from "../for-each-limited.ts";
 import { metaFile } from "../internal-directories.ts";
 import { mayBeResource, pathIn, walkTree } from "../load-tree.ts";
 import type { KnownFiles, Observation } from "./known-files.ts";
@@ -174,7 +174,7 @@ export class TreeScanner {
       paths = [...this.#dirty].filter((path) => !this.#busy.has(path));
       for (const path of paths) this.#dirty.delete(path);
       const observations = new Map<string, Observation | undefined>();
-      await forEachLimited(paths, filesAtOnce, async (path) => {
+      await mapLimited(paths, filesAtOnce, async (path) => {
         const seen = await inspectFile(this.#tree, path, (stamp) =>
           this.#known.isUnchanged(path, stamp),
         );

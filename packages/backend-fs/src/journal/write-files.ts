@@ -1,8 +1,8 @@
 /** Writes acknowledged journal changes to their files. */
 
+import { mapLimited } from "@engenho/sdk/internal";
 import type { Change } from "../commit/commit-batch.ts";
 import type { DurableTree } from "../durable-tree.ts";
-import { forEachLimited } from "../for-each-limited.ts";
 
 /**
  * A few batches' worth. Submitting every change at once would block the event loop and other
@@ -56,7 +56,7 @@ export async function writeFiles(
   const others = changes.filter(({ put }) => put !== undefined);
   for (const each of [removals, others]) {
     while (each.length > 0 && !isUrgent()) await writeBatch(each.splice(0, changesInOneBatch));
-    await forEachLimited(each, changesAtOnce, write);
+    await mapLimited(each, changesAtOnce, write);
   }
   return failed;
 }

@@ -1,8 +1,8 @@
 /** Installs, updates and removes a Pod's units and files. */
 
-import { open } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { DecimalNumber, ForeignObjectError } from "@engenho/sdk";
+import { syncDirectory } from "@engenho/sdk/internal";
 import type { SupervisorParts } from "../supervisor.ts";
 import type { Unit } from "../unit.ts";
 import { writeData } from "./data-files.ts";
@@ -298,9 +298,4 @@ export class PodRunner {
 function isSameText(a: string, b: string): boolean {
   const description = /^Description=.*/m;
   return a.replace(description, "") === b.replace(description, "");
-}
-
-async function syncDirectory(path: string): Promise<void> {
-  await using directory = await open(path);
-  await directory.sync();
 }

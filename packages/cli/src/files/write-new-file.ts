@@ -2,15 +2,17 @@
  * Creates a file atomically: it appears complete or not at all, and never replaces another file.
  */
 
-import { randomUUID } from "node:crypto";
 import { lstatSync } from "node:fs";
-import { link, open, rename, rm, writeFile } from "node:fs/promises";
-import { dirname, join } from "node:path";
+import { dirname } from "node:path";
 import { BackendError } from "@engenho/sdk";
 import { fileError } from "@engenho/sdk/files";
+import { syncDirectory, writeOutputFile } from "@engenho/sdk/internal";
 
-/** The errors with which filesystems such as FAT and SMB reject hard links. */
-const linksUnsupported = new Set(["EPERM", "ENOTSUP", "ENOSYS"]);
+/**
+ * Windows, some network filesystems and write-only directories do not allow a directory's fsync.
+ * The file itself is synced.
+ */
+const syncUnsupported = ["EACCES", "EINVAL", "EISDIR", "ENOTSUP", "EPERM"];
 
 /** @throws BackendError `conflict` if the path exists. It may be the only backup there is. */
 export function checkNewFile(path: string): void {
@@ -25,10 +27,9 @@ export function checkNewFile(path: string): void {
  */
 export async function writeNewFile(path: string, bytes: Uint8Array): Promise<void> {
   const directory = dirname(path);
-  const temporary = join(directory, `.engenho-${randomUUID()}.tmp`);
   try {
-    await writeFile(temporary, bytes, { flag: "wx", mode: 0o600, flush: true });
-    await publish(temporary, path);
+    const isWritten = await writeOutputFile(path, bytes, { mode: 0o600, replaces: false });
+    if (!isWritten) throw alreadyExists(path);
   } catch (error) {
     if (BackendError.is(error)) throw error;
     if ((error as NodeJS.ErrnoException).code === "ENOENT") {
@@ -36,36 +37,10 @@ export async function writeNewFile(path: string, bytes: Uint8Array): Promise<voi
       throw new BackendError("not_found", reason, { cause: error });
     }
     throw fileError(error, `write ${path}`);
-  } finally {
-    await rm(temporary, { force: true }).catch(() => undefined);
   }
-  await syncDirectory(directory);
-}
-
-/** Unlike a rename, a hard link fails if another process has created the path in the meantime. */
-async function publish(temporary: string, path: string): Promise<void> {
-  try {
-    await link(temporary, path);
-  } catch (error) {
-    const { code = "" } = error as NodeJS.ErrnoException;
-    if (code === "EEXIST") throw alreadyExists(path);
-    if (!linksUnsupported.has(code)) throw error;
-    checkNewFile(path);
-    await rename(temporary, path);
-  }
-}
-
-async function syncDirectory(directory: string): Promise<void> {
-  try {
-    await using handle = await open(directory, "r");
-    await handle.sync();
-  } catch (error) {
-    // Windows, some network filesystems and write-only directories do not allow this. The file
-    // itself is synced.
-    const { code = "" } = error as NodeJS.ErrnoException;
-    if (!["EACCES", "EINVAL", "EISDIR", "ENOTSUP", "EPERM"].includes(code))
-      throw fileError(error, `sync the directory ${directory}`);
-  }
+  await syncDirectory(directory, syncUnsupported).catch((error: unknown) => {
+    throw fileError(error, `sync the directory ${directory}`);
+  });
 }
 
 function alreadyExists(path: string): BackendError {

@@ -1,9 +1,9 @@
 /** Moves a kind back and forth on real servers, while clients write through the old routes. */
 
 import { etcd, postgres, serverForTests, startEtcd, startPostgres } from "@engenho/testbed";
-import { assert, expect, test } from "vitest";
+import { startRelay } from "@engenho/conformance";
+import { assert, expect, onTestFinished, test } from "vitest";
 import { start } from "../support.ts";
-import { slowRelay } from "./relay.ts";
 import { siteWith } from "./site.ts";
 
 const [etcdServer, postgresServer] = [await serverForTests(etcd), await serverForTests(postgres)];
@@ -14,14 +14,17 @@ const path = "/api/v1/namespaces/default/secrets";
 test.skipIf(!etcdServer)("on etcd, a move loses no write", { timeout }, async () => {
   assert(etcdServer);
   await using cluster = await startEtcd({ server: etcdServer, size: 1 });
-  using relay = await slowRelay(Number(new URL(cluster.endpoints[0] ?? "").port), 5);
+  const port = Number(new URL(cluster.endpoints[0] ?? "").port);
+  const relay = await startRelay({ host: "127.0.0.1", port, delayMs: 5 });
+  onTestFinished(() => relay.close());
   await expectMovesUnderLoad((name) => `etcd://127.0.0.1:${relay.port}/${name}`);
 });
 
 test.skipIf(!postgresServer)("on PostgreSQL, a move loses no write", { timeout }, async () => {
   assert(postgresServer);
   await using database = await startPostgres(postgresServer);
-  using relay = await slowRelay(database.port, 5);
+  const relay = await startRelay({ host: "127.0.0.1", port: database.port, delayMs: 5 });
+  onTestFinished(() => relay.close());
   await expectMovesUnderLoad(
     (name) => `postgres://postgres@127.0.0.1:${relay.port}/postgres?store=${name}`,
   );

@@ -5,10 +5,10 @@ import { promisify } from "node:util";
 import { readdir } from "node:fs/promises";
 import { plugin } from "@engenho/backend-raft";
 import { etcd, type EtcdCluster, serverForTests, startEtcd } from "@engenho/testbed";
+import { type Relay, startRelay } from "@engenho/conformance";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { openStore } from "../../src/index.ts";
 import { bin, configMap, engenho, filled, names, start, temporaryDirectory } from "../support.ts";
-import { slowRelay } from "./relay.ts";
 import { both, secret, siteWith } from "./site.ts";
 
 const server = await serverForTests(etcd);
@@ -26,7 +26,7 @@ function big(kind: string, name: string): Uint8Array {
 
 describe.skipIf(server === undefined)("a mix on etcd", () => {
   let cluster: EtcdCluster;
-  let relay: Awaited<ReturnType<typeof slowRelay>>;
+  let relay: Relay;
   const at = (prefix: string): string => `etcd://127.0.0.1:${relay.port}/${prefix}`;
   const secretsIn = (prefix: string, otherwise = "./rest") => ({
     routes: [{ kinds: ["Secret"], store: at(prefix) }],
@@ -36,10 +36,11 @@ describe.skipIf(server === undefined)("a mix on etcd", () => {
 
   beforeAll(async () => {
     if (server !== undefined) cluster = await startEtcd({ server, size: 1 });
-    relay = await slowRelay(Number(new URL(cluster.endpoints[0] ?? "").port), 2);
+    const port = Number(new URL(cluster.endpoints[0] ?? "").port);
+    relay = await startRelay({ host: "127.0.0.1", port, delayMs: 2 });
   });
   afterAll(async () => {
-    relay[Symbol.dispose]();
+    await relay.close();
     await cluster.close();
   });
 

@@ -1,5 +1,6 @@
 /** Restores a snapshot entry by entry, for drivers without `replaceAll`. */
 
+import { mapLimited } from "../async/map-limited.ts";
 import { BackendError, type ResourceRef, type RestoreOptions } from "../../contract/index.ts";
 import type { Steps } from "../../codec/steps.ts";
 import { referenceKey } from "../../reference/index.ts";
@@ -204,19 +205,16 @@ async function forEachConcurrently<T>(
   action: (item: T) => Promise<void>,
 ): Promise<void> {
   const failures: unknown[] = [];
-  let next = 0;
-  const worker = async (): Promise<void> => {
-    while (next < items.length && failures.length === 0) {
-      try {
-        await action(items[next++] as T);
-        // Skipped entries and synchronous drivers never yield to the event loop on their own.
-        if (slices.isOver) await slices.pause();
-      } catch (error) {
-        failures.push(error);
-      }
+  await mapLimited(items, concurrency, async (item) => {
+    if (failures.length > 0) return;
+    try {
+      await action(item);
+      // Skipped entries and synchronous drivers never yield to the event loop on their own.
+      if (slices.isOver) await slices.pause();
+    } catch (error) {
+      failures.push(error);
     }
-  };
-  await Promise.all(Array.from({ length: Math.min(concurrency, items.length) }, worker));
+  });
   if (failures.length > 0) throw worstOf(failures);
 }
 
