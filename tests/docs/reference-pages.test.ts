@@ -80,6 +80,26 @@ test("the SDK's names are grouped by task, and its internal names are left out",
   expect(globSync("*internal*", { cwd: modules })).toEqual([]);
 });
 
+test.for([
+  { page: "modules.html", group: "API", first: "_engenho_sdk.html" },
+  { page: "modules/_engenho_sdk.html", group: "Using a store", first: ".StoreBackend.html" },
+  { page: "modules/_engenho_sdk.html", group: "Writing a backend", first: ".Driver.html" },
+  {
+    page: "modules/_engenho_conformance.html",
+    group: "Describing a subject",
+    first: ".defineSubject.html",
+  },
+])("the group $group begins with its main name", async ({ page, group, first }) => {
+  const html = await readFile(join(copy, "reports/docs", page), "utf8");
+  const [, members = ""] = html.split(`data-key="section-${group}"`);
+  expect(/<a href="([^"#]+)"/.exec(members)?.[1]).toContain(first);
+});
+
+test("a page that a doc comment names is a link", async () => {
+  const path = join(copy, "reports/docs/interfaces/_engenho_sdk.Driver.html");
+  expect(await readFile(path, "utf8")).toContain('href="../documents/Writing_a_backend.html"');
+});
+
 test("undocumented exports and broken links fail the build, and nothing else does", () => {
   expect(made.code).not.toBe(0);
   const problems = [

@@ -63,11 +63,11 @@ test("it adds both commands, and no node", () => {
   expect(commands).not.toContain("node");
 });
 
-test("README's backend passes the suite unchanged", async () => {
+test("a backend in one file passes the suite unchanged", async () => {
   expect(await shell(withPart("npx conformance ./my-backend.ts"))).toContain("Conformant");
 });
 
-test.skipIf(!realKubectl)("README's backend answers kubectl", async () => {
+test.skipIf(!realKubectl)("a backend in one file answers kubectl", async () => {
   const command = "npx engenho serve mine: --backend mine=./my-backend.ts --port 0";
   const server = await serve(command, project, environment);
   await server.kubectl("create", "configmap", "hello");

@@ -16,8 +16,10 @@ import { realKubectl, serve } from "./serve.ts";
 
 const repository = join(import.meta.dirname, "../..");
 const blocks = codeBlocks(await readFile(join(repository, "README.md"), "utf8"));
-// The first block is for the clone. The others are for a project next to it.
-const [inClone, ...inProject] = blocks.filter(({ language }) => ["sh", "ts"].includes(language));
+const typed = blocks.filter(({ language }) => ["sh", "ts"].includes(language));
+// npm's tasks are for the clone. The other blocks are for a project next to it.
+const inClone = typed.filter(({ code }) => /^npm (start|run) /.test(code));
+const inProject = typed.filter((block) => !inClone.includes(block));
 
 // Only for an installation that hangs. The suite has its own limits.
 const timeout = 1_800_000;
@@ -57,7 +59,7 @@ test("npm start installs, and both backends pass every requirement", { timeout }
 test.skipIf(!realKubectl)(
   "the serve command applies every manifest, and stops on Ctrl-C",
   async () => {
-    const command = /^.* serve .*$/m.exec(inClone?.code ?? "")?.[0];
+    const command = inClone.find(({ code }) => code.includes(" serve "))?.code.trim();
     const server = await serve(`${command} --port 0`, join(place, "engenho-backends"), environment);
     expect(await server.kubectl("get", "all", "-n", "shop")).toMatch(
       /service\/web.*deployment.apps\/web/s,

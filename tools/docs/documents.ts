@@ -5,7 +5,7 @@ import { join } from "node:path";
 
 /**
  * The pages in the root and in `docs`, the README of every example, and the benchmark results.
- * Those in README's table of pages come first, in its order. README itself is the front page.
+ * Those in the manual's index come first, in its order. README itself is the front page.
  */
 export function documents(repository: string): string[] {
   const others = globSync(
@@ -18,15 +18,15 @@ export function documents(repository: string): string[] {
   return [...new Set([...documentGroups(repository).keys(), ...paths])];
 }
 
-/** The group of each page in README's tables, by its absolute path, in README's order. */
+/** The group of each page in the manual's index, by its absolute path, in the index's order. */
 export function documentGroups(repository: string): ReadonlyMap<string, string> {
-  const readme = readFileSync(join(repository, "README.md"), "utf8");
-  const [, ...sections] = readme.slice(readme.indexOf("\n## Documentation\n")).split("\n### ");
-  const groups = new Map<string, string>();
+  const index = join(repository, "docs/README.md");
+  const [, ...sections] = readFileSync(index, "utf8").split("\n## ");
+  const groups = new Map([[index, "Start"]]);
   for (const section of sections) {
     const title = section.slice(0, section.indexOf("\n"));
-    for (const [, path = ""] of section.matchAll(/\]\(([\w/-]+\.md)\)/g))
-      groups.set(join(repository, path), title);
+    for (const [, path = ""] of section.matchAll(/\]\(([\w./-]+\.md)\)/g))
+      groups.set(join(repository, "docs", path), title);
   }
   return groups;
 }

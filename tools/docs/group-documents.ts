@@ -1,16 +1,16 @@
-/** Gives the navigation the groups of README's tables of pages. */
+/** Gives the navigation the groups of the manual's index. */
 
 import { resolve } from "node:path";
 import { type Application, Converter } from "typedoc";
 import { setCategory } from "./group-by-task.ts";
 
-const apiGroup = "Reference: API";
+const apiGroup = "API";
 const otherGroup = "Examples and results";
 
 /** The groups in the order in which they are shown. */
 export function groupOrder(groups: ReadonlyMap<string, string>): readonly string[] {
   const titles = [...new Set(groups.values())];
-  return [...titles.flatMap((one) => (one === "Reference" ? [one, apiGroup] : [one])), otherGroup];
+  return [...titles.flatMap((one) => (one === "Start" ? [one, apiGroup] : [one])), otherGroup];
 }
 
 /** @param groups The group of each page, by its absolute path. */

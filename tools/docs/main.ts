@@ -11,6 +11,8 @@ import { documentGroups, documents } from "./documents.ts";
 import { entryPoints } from "./entry-points.ts";
 import { groupByTask, taskOrder } from "./group-by-task.ts";
 import { groupDocuments, groupOrder } from "./group-documents.ts";
+import { linkPages } from "./link-pages.ts";
+import { putMainNamesFirst } from "./main-names.ts";
 import { nameModules } from "./name-modules.ts";
 import { titleDocuments } from "./title-documents.ts";
 
@@ -68,12 +70,15 @@ const app = await Application.bootstrap({
     "markdown",
     "text",
   ],
+  customCss: join(import.meta.dirname, "style.css"),
   hideGenerator: true,
 });
 nameModules(app, points);
 groupByTask(app);
 groupDocuments(app, groups);
 titleDocuments(app);
+putMainNamesFirst(app);
+linkPages(app, repository);
 app.converter.on(Converter.EVENT_RESOLVE_END, ({ project }) => {
   // Source files are named but not linked, because the repository has no fixed URL.
   for (const reflection of Object.values(project.reflections)) {
