@@ -1,5 +1,6 @@
 /** A driver's speed decides neither which cases run, nor whether it counts as hung. */
 
+import { setTimeout as sleep } from "node:timers/promises";
 import { createBackend, type Driver, encodeSnapshot, wrapBackend } from "@engenho/sdk";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { mutants } from "../mutants/index.ts";
@@ -8,7 +9,13 @@ import { fixturesOf } from "../src/checks/fixtures/fixtures.ts";
 import { snapshotEntry } from "../src/checks/fixtures/snapshot-entry.ts";
 import { createPaint } from "../src/cli/paint.ts";
 import { summaryLines } from "../src/cli/summary.ts";
-import { requirements, runSuite, type Subject, wrapSubject } from "../src/index.ts";
+import {
+  currentRequirement,
+  requirements,
+  runSuite,
+  type Subject,
+  wrapSubject,
+} from "../src/index.ts";
 import { durableMemory } from "./support/durable-memory.ts";
 import { fakeSubject, runAll, runOne } from "./support/fake-backend.ts";
 import { pass, timeoutMs, useManualTimeouts } from "./support/manual-timeouts.ts";
@@ -57,9 +64,23 @@ test("a call that writes one key again and again times out", async () => {
   expect(report).toMatchObject({ status: "failed", failureKind: "timeout" });
 });
 
-/** The results of a quick run, and its number of applies, if each moves the clock this far. */
+function emptying(): Subject {
+  return mutants.find(({ id }) => id === "deleted-by-emptying")?.make(() => {}) as Subject;
+}
+
+test("a crash finds a state that lasts one turn, also at the end of a slow write", async () => {
+  const slow = wrapSubject(emptying(), (inner) =>
+    wrapBackend(inner, { delete: (ref) => sleep(200).then(() => inner.delete(ref)) }),
+  );
+  const report = await runAll(requirements, slow, { ids: ["DUR-008"], quick: true });
+  expect(report.requirements[0]?.message).toMatch(/apply a, then delete a.*corrupt/);
+});
+
+/** The results of a quick run in which each apply moves the clock this far. */
 async function quickRun(subject: Subject, applyMs: number) {
   let applies = 0;
+  // Those of DUR-008 vary with the turns that a write takes, so its notes count its cases.
+  let appliesOfPrograms = 0;
   const now = performance.now.bind(performance);
   const clock = vi.spyOn(performance, "now").mockImplementation(() => now() + applies * applyMs);
   onTestFinished(() => clock.mockRestore());
@@ -67,6 +88,7 @@ async function quickRun(subject: Subject, applyMs: number) {
     wrapBackend(inner, {
       apply(format, body, options) {
         applies++;
+        if (currentRequirement() === "CONC-001") appliesOfPrograms++;
         return inner.apply(format, body, options);
       },
     }),
@@ -80,14 +102,14 @@ async function quickRun(subject: Subject, applyMs: number) {
   const report = await runAll(requirements, counted, options);
   clock.mockRestore();
   return {
-    applies,
+    appliesOfPrograms,
     results: report.requirements.map(({ id, status, notes }) => ({ id, status, notes })),
   };
 }
 
 test.each([
   ["passed", durableMemory()],
-  ["failed", mutants.find(({ id }) => id === "deleted-by-emptying")?.make(() => {}) as Subject],
+  ["failed", emptying()],
 ])("a quick run that has %s runs the same cases at any speed", async (status, subject) => {
   const fast = await quickRun(subject, 0);
   expect(fast.results).toContainEqual(expect.objectContaining({ id: "DUR-008", status }));

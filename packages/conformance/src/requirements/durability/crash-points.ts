@@ -1,6 +1,6 @@
 /**
  * Takes crash images throughout a write: at each storage step if the subject has `steps`, otherwise
- * at event loop turns.
+ * at event loop turns or at the write's own waits.
  */
 
 import { assert, assertResolves } from "../../checks/assertions.ts";
@@ -8,6 +8,7 @@ import type { Instance, StepListener } from "../../stores/check-context.ts";
 import type { Context, Store } from "../../stores/context.ts";
 import { settleWithin } from "../../stores/timing/deadline.ts";
 import { nextTurn } from "../../stores/timing/next-turn.ts";
+import { WriteWaits } from "../../stores/timing/write-waits.ts";
 
 /** The subject hook that takes the crash image. */
 export type CrashHook = "crash" | "cutPower";
@@ -52,13 +53,15 @@ const pointsAtEachTurnOnServer = 2;
 export interface ImageRange {
   readonly skip: number;
   readonly count: number;
+  /** Whether the crash points are the write's own waits, and not moments in time. */
+  readonly isAtWaits?: boolean;
 }
 
 /** Opens a fresh store. The range applies only to images from before the acknowledgement. */
 export async function openCrashingStore(
   context: Context,
   by: CrashHook,
-  { skip, count }: ImageRange = { skip: 0, count: Infinity },
+  { skip, count, isAtWaits = false }: ImageRange = { skip: 0, count: Infinity },
 ): Promise<CrashingStore> {
   let take: (() => void) | undefined;
   const store = await context.openAnother((_, kind) => {
@@ -82,11 +85,12 @@ export async function openCrashingStore(
       }
     };
     if (context.hasSteps) take = taken;
-    const written = write().finally(() => (isDone = true));
+    const waits = isAtWaits ? new WriteWaits() : undefined;
+    const written = (waits?.run(write) ?? write()).finally(() => (isDone = true));
     written.catch(() => {}); // awaited below
     for (let point = 0; !context.hasSteps && !isDone; point++) {
       taken();
-      await pause(point - turns, written);
+      await (waits?.next(written) ?? pause(point - turns, written));
     }
     await written;
     assert(

@@ -207,16 +207,24 @@ async function crashSequence(
 ): Promise<void> {
   // A second open, the crashing store and the images after the write also need handles.
   const count = context.handles - 2 - imagesPerPoint(by);
-  for (let skip = 0, hasMore = true; hasMore; skip += count) {
-    const range = { skip, count };
-    const crashing = await openCrashingStore(context, by, range);
-    try {
-      hasMore = await crashInRange(context, crashing, by, range, writes, next);
-    } catch (error) {
-      await crashing.store.abandon();
-      throw error;
+  /** Returns how many runs of the sequence it took to reach every crash point. */
+  const crashAtEachPoint = async (isAtWaits: boolean): Promise<number> => {
+    for (let runs = 1, skip = 0; ; runs++, skip += count) {
+      const range = { skip, count, isAtWaits };
+      const crashing = await openCrashingStore(context, by, range);
+      try {
+        if (!(await crashInRange(context, crashing, by, range, writes, next))) return runs;
+      } catch (error) {
+        await crashing.store.abandon();
+        throw error;
+      }
     }
-  }
+  };
+  const isLong = (await crashAtEachPoint(false)) > 1;
+  // A long write can pass through a brief state between two moments. Its waits are the same at any
+  // speed, but they show nothing of what a server or native code does meanwhile.
+  if (isLong && !context.hasSteps && context.subject.endpoint === undefined)
+    await crashAtEachPoint(true);
 }
 
 /** Runs the sequence on a new store. Returns whether its write had crash points after the range. */

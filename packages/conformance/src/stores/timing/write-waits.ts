@@ -1,0 +1,38 @@
+/** Notices when a write begins to wait, which is when its unfinished state can be copied. */
+
+import { AsyncLocalStorage, createHook } from "node:async_hooks";
+
+const writes = new AsyncLocalStorage<WriteWaits>();
+
+/** Node's names for a timer, a turn of the event loop and a file operation. */
+const waits: ReadonlySet<string> = new Set([
+  "Timeout",
+  "Immediate",
+  "FSREQCALLBACK",
+  "FSREQPROMISE",
+]);
+
+/** A write that polls has no end of waits. */
+const mostWaits = 14;
+
+/** Follows one write. */
+export class WriteWaits {
+  #left = mostWaits;
+
+  run<T>(write: () => T): T {
+    return writes.run(this, write);
+  }
+
+  /** Resolves when the write ends, or begins another wait. */
+  async next(written: Promise<unknown>): Promise<void> {
+    const waiting = Promise.withResolvers<void>();
+    const hook = createHook({
+      init: (_id, type) => {
+        if (waits.has(type) && writes.getStore() === this) waiting.resolve();
+      },
+    });
+    if (this.#left-- > 0) hook.enable();
+    await Promise.race([Promise.allSettled([written]), waiting.promise]);
+    hook.disable();
+  }
+}
