@@ -4,15 +4,13 @@
  */
 
 import { readFileSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { join } from "node:path";
 import { type Postgres, startPostgres } from "@engenho/testbed";
 import type { BenchCase, Contestant, Trial } from "../../src/bench-case.ts";
 import { command } from "../face/built-command.ts";
 import { makeDirectory } from "../fs/directories.ts";
 import { Load } from "./load.ts";
-import { postgresServer, startFaceOf } from "./servers.ts";
-
-const baseline = process.env["ENGENHO_BASELINE"];
+import { baselineCommand, postgresServer, startFaceOf } from "./servers.ts";
 
 type Store = "PostgreSQL" | "a journaled directory";
 
@@ -101,10 +99,10 @@ function rateCase(name: string, unit: string, operations: number): Omit<BenchCas
   };
 }
 
-function baselineCases(checkout: string): readonly BenchCase[] {
+function baselineCases(bin: string): readonly BenchCase[] {
   const both = (work: Work) => ({
     subject: contestant("this checkout", command, work),
-    floor: contestant("the baseline", resolve(checkout, "packages/cli/dist/bin.js"), work),
+    floor: contestant("the baseline", bin, work),
   });
   const updateCase = (store: Store, clients: number): BenchCase => ({
     ...rateCase(`updates on ${store}, ${clients} at once`, "updates/s", clients === 1 ? 200 : 640),
@@ -125,7 +123,7 @@ function baselineCases(checkout: string): readonly BenchCase[] {
 }
 
 export const comparisonCases: readonly BenchCase[] = [
-  ...(baseline === undefined ? [] : baselineCases(baseline)),
+  ...(baselineCommand === undefined ? [] : baselineCases(baselineCommand)),
   {
     ...rateCase("updates beside 10,000 watchers of other keys", "updates/s", 200),
     subject: contestant("with the watchers", command, updates("a journaled directory", 1, 10_000)),

@@ -1,7 +1,7 @@
 /** Starts the two servers, each as a process of its own, and reads what they use from /proc. */
 
 import { readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import {
   etcd,
@@ -17,6 +17,14 @@ import { makeDirectory } from "../fs/directories.ts";
 export const realEtcd = await serverForTests(etcd);
 export const postgresServer = await serverForTests(postgres);
 
+const baseline = process.env["ENGENHO_BASELINE"];
+
+/** The entry point of `engenho` in the built checkout that `ENGENHO_BASELINE` names. */
+export const baselineCommand =
+  baseline === undefined ? undefined : resolve(baseline, "packages/cli/dist/bin.js");
+
+export type StopSignal = "SIGKILL" | "SIGTERM";
+
 export interface Server extends AsyncDisposable {
   readonly url: string;
   cpuSeconds(): number;
@@ -24,7 +32,7 @@ export interface Server extends AsyncDisposable {
   peakResidentBytes(): number;
   /** Waits for deferred work, such as writing a journal's files. */
   idle(): Promise<void>;
-  kill(): Promise<void>;
+  kill(signal?: StopSignal): Promise<void>;
 }
 
 export interface ServerKind {
@@ -118,8 +126,8 @@ export async function startServer(
       // Longer than the pause after which the journal writes its files. Heartbeats count as idle.
       for (let before = -1; cpuSeconds() - before > 0.03; await sleep(1_200)) before = cpuSeconds();
     },
-    kill() {
-      child.signal("SIGKILL");
+    kill(signal = "SIGKILL") {
+      child.signal(signal);
       return child.ended;
     },
     [Symbol.asyncDispose]: () => workspace.close(),
