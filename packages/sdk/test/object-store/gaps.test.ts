@@ -178,16 +178,19 @@ test("any loss before a surviving commit is reported, until the objects are put 
 
 test("a clean-up that removes a later commit first is no rollback", async () => {
   const bucket = new SimulatedBucket();
+  let other: StoreBackend | undefined;
   await using writer = await fill(bucket, 1, 1, async ({ key, method }, send) => {
+    const own = bucket.objects.get(commitKey(2));
+    if (method === "get" && key === commitKey(3) && own !== undefined) {
+      await other?.close();
+      // As if the removal of this commit were still on its way.
+      bucket.objects.set(commitKey(2), own);
+    }
     const result = send();
-    if (method !== "create" || key !== commitKey(2)) return result;
-    const own = bucket.objects.get(key);
-    assert(own);
-    const other = await bucket.open(undefined, { purge: true });
-    await other.apply("native", body("n03"));
-    await other.close();
-    // As if the removal of this commit were still on its way.
-    bucket.objects.set(key, own);
+    if (method === "create" && key === commitKey(2)) {
+      other = await bucket.open(undefined, { purge: true });
+      await other.apply("native", body("n03"));
+    }
     return result;
   });
   await writer.apply("native", body("n02"));
