@@ -1,5 +1,8 @@
 /** Finds the passwords of a connection string, such as `host=db password='a b'`. */
 
+/** A name that only suggests a secret, as `keyspace` does. */
+export const secretName: RegExp = /pass|pwd|secret|token|key|auth|cred|sig/i;
+
 const passwordName = /(?:(?<!by)pass|passphrase|passwd|password|pwd|secret|token|key)$/i;
 
 /** A path names no login, although a directory may be called `key=1`. */
@@ -10,7 +13,7 @@ const path = /^(?:dir:|[a-z]:\\|[^:=/\\]*[/\\])/i;
  * dialects. For the first parameter, which follows no separator, they are tried in this order.
  */
 const parameterAfter: ReadonlyMap<string, RegExp> = new Map([
-  [";", /^[\w .-]+=/],
+  [";", /^ ?[\w.-]+ *=/],
   [" ", /^[\w.-]+ *=/],
   ["&", /^[\w.-]+=/],
   [",", /^ ?[\w.-]+=/],
@@ -34,10 +37,13 @@ export function findPasswords(address: string): readonly Span[] {
   const word = /([\w.-]+)(\s*=)?/g;
   for (let match = word.exec(address); match !== null; match = word.exec(address)) {
     const [, name = "", equals] = match;
-    if (equals === undefined || !passwordName.test(name)) continue;
-    // `valkey=./plugin.ts` assigns a module to a scheme.
-    if (match.index === 0 && name.endsWith("key")) continue;
+    if (equals === undefined || !(spans.length > 0 ? secretName : passwordName).test(name))
+      continue;
     const start = word.lastIndex;
+    // Neither `valkey=./plugin.ts` nor `s3://bucket/key=shop` has a password.
+    const isModule = match.index === 0 && /^\.{0,2}\//.test(address.slice(start));
+    const isInPath = address[match.index - 1] === "/" && address[match.index - 2] !== "/";
+    if (name.endsWith("key") && (isModule || isInPath)) continue;
     const separator = separatorAfter(address.slice(0, match.index));
     const end =
       spans.length < maxPasswords

@@ -1,8 +1,6 @@
 /** Removes secrets from an address before it is shown. */
 
-import { findPasswords } from "./find-passwords.ts";
-
-const secretName = /pass|pwd|secret|token|key|auth|cred|sig/i;
+import { findPasswords, secretName } from "./find-passwords.ts";
 
 /** The value of a switch such as `getServerKey=true`. Masking it would garble every message. */
 const switchValue = /^(?:true|false|yes|no|on|off|0|1)$/i;
