@@ -20,7 +20,12 @@ test.for(["json", "yaml"])("a syntax error in %s stops the start", async (format
   await expect(createEtcdFace(store)).rejects.toMatchObject({ code: "corrupt" });
 });
 
-test.for(["apiVersion", "kind", "ConfigMap", "metadata", "name", "a"])(
+test("so does an object that has lost its apiVersion", async () => {
+  const store = await storeWith("json", manifest.replace("apiVersion", "apiVersiom"));
+  await expect(createEtcdFace(store)).rejects.toThrow("ConfigMap shop/a has no apiVersion");
+});
+
+test.for(["kind", "ConfigMap", "metadata", "name", "a"])(
   "an object whose word %s has changed is served under its own name",
   async (word) => {
     const { client } = await serve(await storeWith("json", manifest.replace(`"${word}"`, '"b"')));

@@ -4,7 +4,7 @@
  * shows.
  */
 
-import type { ResourceRef } from "@engenho/sdk";
+import { BackendError, formatReference, type ResourceRef } from "@engenho/sdk";
 import { derivedClusterIp, derivedNodePort, derivedUid } from "@engenho/sdk/internal";
 import { JsonObject } from "./json-object.ts";
 
@@ -20,13 +20,16 @@ const completers: Readonly<Record<string, (object: JsonObject, ref: ResourceRef)
  * object, such as a Nomad job.
  *
  * @param ref The reference under which kube-apiserver sees the object.
+ * @throws BackendError `corrupt` for an object that has lost its `apiVersion`.
  */
 export function completeManifest(json: Uint8Array, ref: ResourceRef): Uint8Array | undefined {
-  return JsonObject.edit(json, (object) => {
+  let lacksVersion = false;
+  const completed = JsonObject.edit(json, (object) => {
     const apiVersion = object.get("apiVersion");
     // One may be lost to an edit. Controllers would take a hidden object for deleted.
     const lacking = ["apiVersion", "kind", "metadata"].filter((field) => !object.has(field));
     if (lacking.length > 1) return false;
+    lacksVersion = lacking.includes("apiVersion");
     const [group = ""] = /^[^/]*(?=\/)/.exec(String(apiVersion)) ?? [];
     // The reference wins, or an edited name would make this object pass for another.
     const [kind = ""] = ref.kind.split(".");
@@ -38,6 +41,12 @@ export function completeManifest(json: Uint8Array, ref: ResourceRef): Uint8Array
     if (Object.hasOwn(completers, ref.kind)) completers[ref.kind]?.(object, ref);
     return true;
   });
+  if (!lacksVersion) return completed;
+  const problem = `${formatReference(ref)} has no apiVersion, so kube-apiserver cannot read it`;
+  throw new BackendError(
+    "corrupt",
+    `${problem}: remove it with engenho delete, and apply it again`,
+  );
 }
 
 /** Without the finalizer, the Namespace's deletion never ends. */

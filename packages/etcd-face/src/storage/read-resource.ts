@@ -76,7 +76,7 @@ function adoptedValue(envelope: Envelope, objectRef: ResourceRef): Uint8Array | 
     const json = format === "json" ? payload : transcode(payload, format, "json", adapters, ref);
     return completeManifest(json, objectRef);
   } catch (error) {
-    if (BackendError.is(error)) return undefined;
+    if (BackendError.is(error, "unsupported_format")) return undefined;
     throw error;
   }
 }
