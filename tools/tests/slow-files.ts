@@ -156,6 +156,7 @@ const namesByFolder: Readonly<Record<string, readonly string[]>> = {
   "packages/cli/test": [
     "cluster-file",
     "damaged-manifest",
+    "etcd-handover",
     "etcd-tools",
     "etcd-url",
     "failed-open",

@@ -3,7 +3,6 @@
  * cluster, in order.
  */
 
-import { execFileSync } from "node:child_process";
 import { once } from "node:events";
 import { rename, writeFile } from "node:fs/promises";
 import { createServer } from "node:https";
@@ -24,7 +23,7 @@ import {
 import { afterAll, describe, expect, onTestFinished, test } from "vitest";
 import { openStore } from "../src/stores/open-store.ts";
 import { selfSignedCertificate } from "../src/server/self-signed-certificate.ts";
-import { Api, type ApiObject, patiently, startFace } from "./real-plane.ts";
+import { Api, type ApiObject, patiently, startFace, writeCertificate } from "./real-plane.ts";
 import { engenho, names } from "./support.ts";
 
 const server = await serverForTests(kubeApiserver);
@@ -127,10 +126,7 @@ describe.skipIf(server === undefined || controllers === undefined)(
       workspace = await openWorkspace();
       const [port = 0] = await freePorts(1);
       await writeFile(file("cluster.yaml"), clusterFile(port));
-      const newKey = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes"];
-      const subject = ["-subj", "/CN=etcd", "-addext", "subjectAltName=IP:127.0.0.1"];
-      const files = ["-keyout", file("etcd.key"), "-out", file("etcd.pem")];
-      execFileSync("openssl", ["req", "-x509", ...newKey, ...subject, ...files], { stdio: "pipe" });
+      const { apiServerFlags } = writeCertificate(workspace.directory);
       const store = file("cluster.yaml");
       await writeFile(file("seed.yaml"), seed);
       const applied = await engenho("apply", "-f", file("seed.yaml"), "-s", store);
@@ -142,9 +138,7 @@ describe.skipIf(server === undefined || controllers === undefined)(
       face = started.process;
       const flags = [
         ...started.flags,
-        `--etcd-cafile=${file("etcd.pem")}`,
-        `--etcd-certfile=${file("etcd.pem")}`,
-        `--etcd-keyfile=${file("etcd.key")}`,
+        ...apiServerFlags,
         "--event-ttl=3s",
         "--lease-reuse-duration-seconds=1",
       ];

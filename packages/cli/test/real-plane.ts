@@ -2,8 +2,11 @@
  * Runs `engenho serve` for etcd as a real process, and talks to the kube-apiserver on top of it.
  */
 
+import { execFileSync } from "node:child_process";
 import type { IncomingMessage } from "node:http";
 import { request } from "node:https";
+import { join } from "node:path";
+import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
 import type { ServerProcess, Workspace } from "@engenho/testbed";
 import { expect } from "vitest";
@@ -31,9 +34,29 @@ export async function startFace(
   return { process: started, flags: line.split(" "), url };
 }
 
+/** Writes `etcd.pem` and `etcd.key`, which serve as the authority, the server and the client. */
+export function writeCertificate(directory: string): {
+  readonly cert: string;
+  readonly key: string;
+  readonly apiServerFlags: readonly string[];
+} {
+  const [cert, key] = [join(directory, "etcd.pem"), join(directory, "etcd.key")];
+  const newKey = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes"];
+  const subject = ["-subj", "/CN=etcd", "-addext", "subjectAltName=IP:127.0.0.1"];
+  const files = ["-keyout", key, "-out", cert];
+  execFileSync("openssl", ["req", "-x509", ...newKey, ...subject, ...files], { stdio: "pipe" });
+  const apiServerFlags = [
+    `--etcd-cafile=${cert}`,
+    `--etcd-certfile=${cert}`,
+    `--etcd-keyfile=${key}`,
+  ];
+  return { cert, key, apiServerFlags };
+}
+
 /** The fields that these tests read. */
 export interface ApiObject {
   readonly message?: string;
+  readonly reason?: string;
   readonly metadata: {
     readonly name: string;
     readonly uid: string;
@@ -43,6 +66,11 @@ export interface ApiObject {
   readonly items: readonly ApiObject[];
   readonly spec?: Readonly<Record<string, unknown>>;
   readonly data?: Readonly<Record<string, string>>;
+}
+
+function eventOf(line: string): string {
+  const { type, object } = JSON.parse(line) as { type: string; object: ApiObject };
+  return `${type} ${type === "ERROR" ? object.reason : object.metadata.name}`;
 }
 
 export class Api {
@@ -87,11 +115,34 @@ export class Api {
       lines += chunk;
       if (lines.split("\n").length > count) break;
     }
-    const events = lines.split("\n").slice(0, count);
-    return events.map((line) => {
-      const { type, object } = JSON.parse(line) as { type: string; object: ApiObject };
-      return `${type} ${object.metadata.name}`;
-    });
+    return lines.split("\n").slice(0, count).map(eventOf);
+  }
+
+  /**
+   * Starts a watch, and returns the array to which its events are added. kube-apiserver may hang up
+   * during a burst of events. It then resumes as client-go does, but never lists again.
+   */
+  async follow(path: string): Promise<readonly string[]> {
+    let since = (await this.get(path)).metadata.resourceVersion;
+    const events: string[] = [];
+    const read = async (): Promise<void> => {
+      while (events.at(-1)?.startsWith("ERROR") !== true) {
+        const input = await this.#open("GET", `${path}?watch=true&resourceVersion=${since}`);
+        for await (const line of createInterface({ input })) {
+          events.push(eventOf(line));
+          since = (JSON.parse(line) as { object: ApiObject }).object.metadata.resourceVersion;
+        }
+      }
+    };
+    read().catch((error: unknown) => events.push(String(error)));
+    return events;
+  }
+
+  /** The values of a metric, by their labels. */
+  async metric(name: string): Promise<ReadonlyMap<string, number>> {
+    const page = await text(await this.#open("GET", "/metrics"));
+    const samples = page.matchAll(new RegExp(`^${name}\\{(.*)\\} (\\S+)$`, "gm"));
+    return new Map([...samples].map(([, labels = "", value]) => [labels, Number(value)]));
   }
 
   async #expect(code: number, method: string, path: string, body?: unknown): Promise<ApiObject> {
