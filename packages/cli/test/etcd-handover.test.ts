@@ -137,9 +137,8 @@ describe.skipIf(server === undefined)("kube-apiserver", { timeout: 900_000 }, ()
     },
   );
 
-  test.runIf(isSoak)(
-    "needs a restart after a restore, if it was away since the backup",
-    async () => {
+  if (isSoak)
+    test("needs a restart after a restore, if it was away since the backup", async () => {
       await using workspace = await openWorkspace();
       const [port = 0] = await freePorts(1);
       const store = `dir:${join(workspace.directory, "store")}?journal=true`;
@@ -172,6 +171,5 @@ describe.skipIf(server === undefined)("kube-apiserver", { timeout: 900_000 }, ()
       await away.plane.kill();
       await away.plane.start();
       await expect.poll(afterLost(away.api), patiently).toEqual(["ERROR Expired"]);
-    },
-  );
+    });
 });
