@@ -3,11 +3,18 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { createFsBackend } from "@engenho/backend-fs";
+import { mix } from "@engenho/faces";
 import { createKubeApi } from "@engenho/kube-face";
-import { createAdapterRegistry, transcode } from "@engenho/sdk";
+import {
+  createAdapterRegistry,
+  createInMemoryBackend,
+  encodeEnvelope,
+  encodeSnapshot,
+  transcode,
+} from "@engenho/sdk";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { configMap, engenho, fileWith, temporaryDirectory } from "./support.ts";
+import { configMap, engenho, fileWith, storeWith, temporaryDirectory } from "./support.ts";
 
 const collection = "/api/v1/namespaces/default/configmaps";
 
@@ -54,6 +61,29 @@ describe.for(["json", "yaml"])("a manifest in %s", (format) => {
     });
     await engenho("apply", "-f", await fileWith("a.yaml", configMap("a")), "-s", root);
     expect(await engenho("doctor", root)).toMatchObject({ status: 0 });
+  });
+
+  test("with a syntax error hides no neighbour from a dry run", async () => {
+    const root = await storeAfter([[0, 0]]);
+    const snapshot = join(await temporaryDirectory(), "backup");
+    await engenho("snapshot", await storeWith(configMap("a")), snapshot);
+    const { stdout } = await engenho("restore", root, snapshot, "--replace", "--dry-run");
+    expect(stdout).toContain("delete ConfigMap default/b");
+  });
+
+  test("with a syntax error is restored into a mix", async () => {
+    await using store = await mix({
+      routes: [{ kinds: ["ConfigMap"], backend: await createInMemoryBackend() }],
+      otherwise: await createInMemoryBackend(),
+    });
+    const ref = { kind: "ConfigMap", namespace: "default", name: "a" };
+    const envelope = encodeEnvelope({ ref, format, payload: manifest("a").fill(0, 0, 1) });
+    const warnings: string[] = [];
+    await store.restore(encodeSnapshot([{ ref, envelope }]), {
+      onWarning: (line) => void warnings.push(line),
+    });
+    expect(warnings).toEqual([expect.stringContaining("is damaged")]);
+    expect(store.diagnostics().counts.damaged).toBe(1);
   });
 
   test("with any changed bytes leaves its neighbour readable, and can be deleted", async () => {

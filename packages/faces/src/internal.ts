@@ -12,5 +12,5 @@ export {
   withCopies,
 } from "./mix/misplaced.ts";
 export { checkMoves, moveMisplaced, unreadableError } from "./mix/move.ts";
-export { contentOf } from "./mix/part-content.ts";
+export { contentOf, readKind } from "./mix/part-content.ts";
 export { RecordSlot, withoutRecord } from "./mix/record-slot.ts";

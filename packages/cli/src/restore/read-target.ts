@@ -1,5 +1,6 @@
 /** Reads what a store holds before a restore replaces it. */
 
+import { readKind } from "@engenho/faces/internal";
 import {
   BackendError,
   decodeSnapshot,
@@ -51,6 +52,9 @@ async function listKinds(store: StoreBackend, kinds: readonly string[]): Promise
     } catch (error) {
       if (!BackendError.is(error)) throw error;
       unreadable.push(error.reason);
+      // The restore also replaces the neighbours of a damaged entry.
+      if (error.code === "corrupt")
+        for (const entry of await readKind(store, kind).catch(() => [])) entries.push(entry);
     }
   }
   return { entries, isExact: false, unreadable };

@@ -76,7 +76,10 @@ async function readKinds(
 }
 
 /** Unlike a list, a watch can leave out damaged entries. */
-async function readKind(part: StoreBackend, kind: string): Promise<readonly SnapshotEntry[]> {
+export async function readKind(
+  part: StoreBackend,
+  kind: string,
+): Promise<readonly SnapshotEntry[]> {
   const wanted = acceptsEnvelopes(part, kind) ? "native" : (formatsOf(part, kind)[0] ?? "json");
   const entries: SnapshotEntry[] = [];
   for await (const event of await part.watch(kind, undefined, wanted, { skipDamaged: true })) {

@@ -50,7 +50,14 @@ export async function checkedEntries(
       formats,
       maxBodyBytes,
     },
-    adapters: [...adapters],
+    // These accept any syntax. A damaged manifest is for its part to report, and would keep this
+    // store from taking the snapshot below.
+    adapters: [...adapters].map((adapter) => ({
+      name: adapter.name,
+      format: adapter.format,
+      reference: (body: Uint8Array) => adapter.reference(body),
+      parse: () => null,
+    })),
     defaultNamespace,
   });
   await scratch.restore(snapshot, options);
