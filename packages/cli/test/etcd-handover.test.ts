@@ -137,8 +137,9 @@ describe.skipIf(server === undefined)("kube-apiserver", { timeout: 900_000 }, ()
     },
   );
 
-  if (isSoak)
-    test("needs a restart after a restore, if it was away since the backup", async () => {
+  test.for(isSoak ? ["a journal"] : [])(
+    "needs a restart after a restore of %s, if it was away since the backup",
+    async () => {
       await using workspace = await openWorkspace();
       const [port = 0] = await freePorts(1);
       const store = `dir:${join(workspace.directory, "store")}?journal=true`;
@@ -171,5 +172,6 @@ describe.skipIf(server === undefined)("kube-apiserver", { timeout: 900_000 }, ()
       await away.plane.kill();
       await away.plane.start();
       await expect.poll(afterLost(away.api), patiently).toEqual(["ERROR Expired"]);
-    });
+    },
+  );
 });

@@ -107,39 +107,38 @@ describe.skipIf(server === undefined)("on PostgreSQL", { timeout: 300_000 }, () 
     await expect.poll(standby.readiness, patiently).toBe(200);
   });
 
-  if (process.env["SOAK"] === "true")
-    test.for([
-      ["has the handover", false, { continued: 2, compacted: 0 }],
-      ["lags, and has an earlier handover", true, { continued: 1, compacted: 1 }],
-    ] as const)("a watcher stays right if a promoted replica %s", async ([, lags, counts]) => {
-      await using primary = await start();
-      await using replica = await primary.startReplica();
-      const address = `postgres://postgres@127.0.0.1:${primary.port},127.0.0.1:${replica.port}/postgres`;
-      const watcher = new ModelWatcher("/registry/configmaps/", true);
-      const writeAndStop = async (key: string): Promise<void> => {
-        const face = await startFace(address, "--standby");
-        const client = face.connect();
-        await watcher.catchUp(client, [{ key, revision: await client.put(key, "1") }]);
-        face.child.signal("SIGTERM");
-        await watcher.readToEnd();
-        await face.child.ended;
-      };
-      const untilReplicated = async (): Promise<void> => {
-        const position = await primary.sql("SELECT pg_current_wal_flush_lsn()");
-        const hasReplayed = () => replica.sql(`SELECT pg_last_wal_replay_lsn() >= '${position}'`);
-        await expect.poll(hasReplayed, patiently).toBe("t");
-      };
-      await writeAndStop(configMapKey("first"));
-      await untilReplicated();
-      if (lags) await replica.kill();
-      await writeAndStop(configMapKey("second"));
-      if (!lags) await untilReplicated();
-      await primary.kill();
-      if (lags) await replica.restart();
-      await replica.promote();
-      await writeAndStop(configMapKey("third"));
-      expect(watcher.counts).toEqual(counts);
-    });
+  test.for([
+    ["has the handover", false, { continued: 2, compacted: 0 }],
+    ["lags, and has an earlier handover", true, { continued: 1, compacted: 1 }],
+  ] as const)("a watcher stays right if a promoted replica %s", async ([, lags, counts]) => {
+    await using primary = await start();
+    await using replica = await primary.startReplica();
+    const address = `postgres://postgres@127.0.0.1:${primary.port},127.0.0.1:${replica.port}/postgres`;
+    const watcher = new ModelWatcher("/registry/configmaps/", true);
+    const writeAndStop = async (key: string): Promise<void> => {
+      const face = await startFace(address, "--standby");
+      const client = face.connect();
+      await watcher.catchUp(client, [{ key, revision: await client.put(key, "1") }]);
+      face.child.signal("SIGTERM");
+      await watcher.readToEnd();
+      await face.child.ended;
+    };
+    const untilReplicated = async (): Promise<void> => {
+      const position = await primary.sql("SELECT pg_current_wal_flush_lsn()");
+      const hasReplayed = () => replica.sql(`SELECT pg_last_wal_replay_lsn() >= '${position}'`);
+      await expect.poll(hasReplayed, patiently).toBe("t");
+    };
+    await writeAndStop(configMapKey("first"));
+    await untilReplicated();
+    if (lags) await replica.kill();
+    await writeAndStop(configMapKey("second"));
+    if (!lags) await untilReplicated();
+    await primary.kill();
+    if (lags) await replica.restart();
+    await replica.promote();
+    await writeAndStop(configMapKey("third"));
+    expect(watcher.counts).toEqual(counts);
+  });
 
   test("the first list after a failover has none of the lost writes", async () => {
     await using primary = await start();
