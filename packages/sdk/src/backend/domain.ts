@@ -26,7 +26,7 @@ const otherKinds = "*";
  * The maximum envelope size for a payload: two bytes per payload byte, which an integer array can
  * need, plus 64 KiB for the reference and unknown keys.
  */
-function maxEnvelopeBytes(payloadBytes: number): number {
+export function maxEnvelopeBytes(payloadBytes: number): number {
   return 2 * payloadBytes + 64 * 1024;
 }
 
@@ -60,6 +60,11 @@ export class Domain {
           : { ...domain, pattern: patternOf(domain.kind, domain.names) },
       ]),
     );
+  }
+
+  /** The backend's size limit for a manifest, in bytes. */
+  get maxBodyBytes(): number {
+    return this.#capabilities.maxBodyBytes;
   }
 
   /** Whether a stored resource may lack its default namespace, because it predates the default. */
@@ -140,14 +145,6 @@ export class Domain {
       "too_large",
       `the envelope has ${bytes} bytes around a payload of ${payloadBytes}, the limit is ${limit}`,
     );
-  }
-
-  /** Refuses an envelope that no allowed payload could explain, before it is copied and decoded. */
-  unreadEnvelope(bytes: number): void {
-    const { maxBodyBytes } = this.#capabilities;
-    if (bytes <= maxEnvelopeBytes(maxBodyBytes)) return;
-    const reason = `the body has ${bytes} bytes with its envelope, the limit is ${maxBodyBytes}`;
-    throw new BackendError("too_large", reason);
   }
 
   /** Checks that a conditional write is supported, by this kind if one is given. */

@@ -4,7 +4,7 @@ import { BackendError, type ResourceFormat, type ResourceRef } from "../../contr
 import type { AdapterRegistry, FormatAdapter } from "../../adapters/index.ts";
 import { encodeEnvelope } from "../../codec/index.ts";
 import { copyBytes } from "../cache/bytes.ts";
-import type { Domain } from "../domain.ts";
+import { type Domain, maxEnvelopeBytes } from "../domain.ts";
 import { type Draft, draftFromEnvelope } from "../cache/entry.ts";
 
 /**
@@ -20,7 +20,7 @@ export function draftApply(
 ): Draft {
   domain.format(format);
   if (format !== "native") domain.size(body.length);
-  else if (!isShared) domain.unreadEnvelope(body.length);
+  else if (!isShared) checkUnreadEnvelope(body.length, domain);
   const bytes = isShared ? body : copyBytes(body);
   const declared = declaredReference(adapters.select(format), bytes);
   const ref = domain.reference(declared);
@@ -33,6 +33,13 @@ export function draftApply(
   domain.size(draft.payloadLength, ref.kind);
   domain.envelope(draft.envelope.length, draft.payloadLength);
   return draft;
+}
+
+/** Refuses an envelope that no allowed payload could explain, before it is copied and decoded. */
+function checkUnreadEnvelope(bytes: number, { maxBodyBytes }: Domain): void {
+  if (bytes <= maxEnvelopeBytes(maxBodyBytes)) return;
+  const reason = `the body has ${bytes} bytes with its envelope, the limit is ${maxBodyBytes}`;
+  throw new BackendError("too_large", reason);
 }
 
 /**
