@@ -145,7 +145,7 @@ test.each([
 
 test("a scheme that ends like the name of a secret stays in repeat commands", async () => {
   const directory = await write({ "p.ts": plugin.replace("entries.delete", "entries.has") });
-  const args = [bin, "akey:x", "--backend", "akey=./p.ts", "--quick", "--filter", "CORE-107"];
+  const args = [bin, "akey:x", "--backend", "akey=./p.ts", "--quick", "--filter", "CORE-100"];
   const { output } = await runCommand(process.execPath, args, directory, environment);
   expect(output).toMatch(/--backend '?akey=\.\/p\.ts/);
 });
