@@ -45,7 +45,12 @@ GRANT ${rights} ON ${tables.join(", ")} TO ${role};`;
   return statements.join("\n");
 }
 
-/** @param schema A quoted identifier. */
+/**
+ * The autovacuum thresholds are low, so that the tables recover soon after a long transaction, such
+ * as that of pg_dump, has let old row versions pile up.
+ *
+ * @param schema A quoted identifier.
+ */
 export function definitions(schema: string): string {
   // The procedure's body contains the schema's name, which must not be able to end it.
   let tag = "body";
