@@ -15,6 +15,8 @@ export async function prepareReportDirectory(
   directory: string,
   names: readonly string[],
 ): Promise<string> {
+  // All of them first, so that no earlier badge outlasts a file that cannot be replaced.
+  removeReports(directory, names);
   try {
     await makeDirectory(directory);
     for (const path of names.map((name) => join(directory, name))) {
