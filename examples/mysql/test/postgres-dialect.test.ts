@@ -1,7 +1,7 @@
 /** What `postgresDialect` does on a real server. */
 
 import { dirname } from "node:path";
-import { pluginSubject, requirements, runSuite } from "@engenho/conformance";
+import { pluginSubject, requirements, type RunOptions, runSuite } from "@engenho/conformance";
 import { encodeEnvelope } from "@engenho/sdk";
 import { createSqlPlugin, type SqlPlugin } from "@engenho/sdk/sql";
 import {
@@ -42,19 +42,23 @@ describe.skipIf(onPostgres.server === undefined)("on a real PostgreSQL", () => {
     return `${database.address.replace("postgres@", `${role}@`)}?store=${role}`;
   }
 
-  async function silenceClients(tested: SqlPlugin, timeoutMs: number): Promise<unknown> {
+  async function silenceClients(tested: SqlPlugin, options: RunOptions): Promise<unknown> {
     const subject = await pluginSubject(tested, database.address);
-    const { subjects } = await runSuite([subject], requirements, { ids: ["CONC-016"], timeoutMs });
+    const { subjects } = await runSuite([subject], requirements, { ids: ["CONC-016"], ...options });
     return subjects[0]?.requirements[0];
   }
 
   test("a client that vanishes inside a request does not keep its lock", async () => {
-    expect(await silenceClients(plugin, 120_000)).toMatchObject({ status: "passed" });
+    expect(await silenceClients(plugin, { timeoutMs: 120_000 })).toMatchObject({
+      status: "passed",
+    });
   });
 
   test("CONC-016 finds the lock that a statement with parameters keeps", async () => {
     const session = [...spelledOut.session, "SET idle_in_transaction_session_timeout = '1s'"];
-    const result = await silenceClients(createSqlPlugin({ ...spelledOut, session }), 6_000);
+    // A full run also sends half of each request, and reports whichever trial fails first.
+    const options = { timeoutMs: 6_000, full: false };
+    const result = await silenceClients(createSqlPlugin({ ...spelledOut, session }), options);
     expect(JSON.stringify(result)).toMatch(/most of request \d arrived before the client went/);
   });
 
