@@ -18,17 +18,23 @@ export async function openFormat(
   { create, readOnly }: { readonly create: boolean; readonly readOnly: boolean },
 ): Promise<void> {
   let isNew = false;
-  if (!(await hasFormat(requests))) {
+  let wasRead = await hasFormat(requests);
+  if (!wasRead) {
     const listing = new Listing(await requests.list(""));
     if (!listing.hasFormat && listing.last > 0) throw corruptObject(formatKey, "is missing");
     if (!listing.hasFormat && (!create || readOnly))
       throw new BackendError("not_found", "the store does not exist");
     isNew = !listing.hasFormat && (await createFormat(requests));
     // Another client was faster, and may be a later release.
-    if (!isNew) await hasFormat(requests);
+    if (!isNew) wasRead = await hasFormat(requests);
   }
   // A server that ignores the condition replaces the object with the same bytes.
   if (readOnly || !(await createFormat(requests))) return;
+  if (!isNew && !wasRead)
+    throw new BackendError(
+      "unsupported",
+      `${formatKey} was listed, but did not exist: make list, get and create use the same prefix`,
+    );
   if (isNew) await requests.remove([formatKey]);
   const problem = "the server replaced an existing object instead of refusing to create it";
   throw new BackendError(

@@ -35,6 +35,12 @@ function pausing(when: "before" | "after", gate: Gate): Network {
 }
 
 describe("opening", () => {
+  test("blames the listing, and not the server, for another store's keys", async () => {
+    const unprefixed = { ...bucket.client(), list: async () => ({ keys: ["engenho-format"] }) };
+    const error = await failure(createObjectStoreBackend(unprefixed, { name: "test" }));
+    expect(error.message).toContain("use the same prefix");
+  });
+
   test("refuses a server that ignores the condition, and leaves nothing behind", async () => {
     const client = bucket.client();
     let closes = 0;

@@ -95,9 +95,6 @@ function whyNotOpen(error: unknown, calls: CallLog): string {
   if (found === undefined) return message;
   // A BackendError is deliberate, and says what to do.
   if (BackendError.is(found.call.thrown?.error) && found.call.method === "load") return message;
-  // After a wrong read, the SDK's test of conditional writes blames a server that has them.
-  if (BackendError.is(error, "unsupported") && found.call.written === undefined)
-    return found.summary;
   return found.call.thrown === undefined ? `${found.summary}; ${message}` : found.summary;
 }
 
