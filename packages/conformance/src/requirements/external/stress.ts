@@ -135,7 +135,7 @@ export const externalStressRequirements: readonly Requirement[] = [
   externalMust({
     id: "EXT-014",
     title:
-      "After its connection breaks and recovers, a handle shows what other clients wrote in the meantime. Its watches deliver those changes, reset, or reject with `unavailable` or `timeout`.",
+      "After its connection breaks and recovers, a handle shows what other clients wrote in the meantime. Its watches deliver those changes, reset, or reject with `unavailable`, `timeout` or, with a warning, `internal`.",
     why: "Notifications sent while a client is disconnected are lost, which would leave its cache wrong permanently.",
     fix: "After reconnecting, continue from the last position seen, or reload everything.",
     appliesTo: canDisconnect,

@@ -209,7 +209,7 @@ export const externalWriteRequirements: readonly Requirement[] = [
   externalMust({
     id: "EXT-015",
     title:
-      "If the system discards its change history while a handle is behind or disconnected, the handle still shows every change afterwards. Its watches deliver those changes, reset, or reject with `unavailable` or `timeout`.",
+      "If the system discards its change history while a handle is behind or disconnected, the handle still shows every change afterwards. Its watches deliver those changes, reset, or reject with `unavailable`, `timeout` or, with a warning, `internal`.",
     why: "A trimmed log or stream often continues silently from its oldest remaining entry, which leaves the handle's cache wrong permanently.",
     fix: 'In `changes`, check that the history still reaches back to `from`. If it does not, yield a `{ type: "gap" }` event, so that the SDK reloads.',
     appliesTo: hasHook("compact"),
