@@ -13,8 +13,9 @@ afterEach(() => void vi.unstubAllEnvs());
 
 const passed = /^passed$/;
 
-async function quickResult(id: string, subject: Subject): Promise<string | undefined> {
-  const [result] = (await runAll(requirements, subject, { ids: [id], quick: true })).requirements;
+async function quickResult(id: string, subject: Subject, skip: string[] = []) {
+  const [result] = (await runAll(requirements, subject, { ids: [id], quick: true, skip }))
+    .requirements;
   return result?.message ?? result?.status;
 }
 
@@ -44,6 +45,7 @@ test.each(["DUR-002", "DUR-008"])("%s finds a store that recovers without its lo
       }),
   };
   expect(await quickResult(id, unlocked)).toMatch(/a second handle opened the exclusive store/);
+  expect(await quickResult(id, unlocked, ["CORE-017"])).toMatch(passed);
   expect(await quickResult(id, correct)).toMatch(passed);
 });
 

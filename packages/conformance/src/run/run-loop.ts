@@ -198,9 +198,10 @@ export class RunLoop {
     const signal = AbortSignal.any([stopping, this.#server.gone]);
     // The result of the check that made room for this one may stop the run.
     await nextTurn();
+    const { executor, skipped } = this.#options;
     const attempt = signal.aborted
       ? stoppedAttempt
-      : await this.#options.executor.run(this.#prepared, task, signal);
+      : await executor.run(this.#prepared, { ...task, skipped }, signal);
     const reviewed = await this.#server.review(attempt, task.requirement, signal);
     return { ...reviewed, part: task.part };
   }
