@@ -1,6 +1,7 @@
 /**
  * A plain `npm test` runs every test file except these, so a new file joins it. List a file here if
  * it needs a server, root, a build or a program besides Node, or takes more than a few seconds.
+ * The tests of known failures take longer, but stay in, because they cover the suite's main job.
  */
 
 /** Globs for the names, without `.test.ts`. */

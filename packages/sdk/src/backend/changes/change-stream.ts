@@ -27,7 +27,19 @@ const stableMs = 100;
 
 /**
  * The only writer of the cache when the driver has `changes`. Readers see changes in stream order,
- * so an older change from another client can never overwrite a newer write.
+ * so an older change from another client can never overwrite a newer write. A write returns a
+ * position, and its caller is answered when the stream reaches it.
+ *
+ * The stream is in one of four states:
+ * - Staged (`#staged`): readers see the earlier cache. A load may overlap writes, so events go to
+ *   it until the stream reaches its target, a position taken after the load. It then replaces the
+ *   cache, and watches get a `reset`.
+ * - Following: readers see each event.
+ * - Reconnecting (`#outage`): readers see the cache as it was. After `feedTimeoutMs`, calls and
+ *   watches fail until the stream is back.
+ * - Loading (`#inferredGap`, then `#isLoading`): a gap or rollback leads to a new staged load.
+ *   After a rollback, `waiters.isSuspended` holds every caller, because positions of two histories
+ *   cannot be compared.
  */
 export class ChangeStream {
   readonly #driver: FollowedDriver;
