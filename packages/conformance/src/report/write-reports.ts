@@ -9,7 +9,8 @@ import type { Report } from "../verdict/report.ts";
 
 /**
  * Writes the report into the directory, creating it if needed. Returns the paths, with the HTML
- * page first. Each file is replaced atomically.
+ * page first. Each file is replaced atomically. The verdict is derived again from the results, so
+ * you may merge the subjects of several reports first.
  *
  * @example
  * const [page] = await writeReports(await runSuite([subject], requirements), "reports");

@@ -71,6 +71,7 @@ export class RunLoop {
     this.#admission = new Admission({ checks: options.executor.concurrency, handles });
     const { timeoutMs } = options.executor.settings;
     this.#server = new ServerMonitor(prepared.subject, prepared.server, timeoutMs);
+    // Repeats run alone, so unsuccessful ones of each kind share a budget that keeps the run short.
     const budgetMs = 2 * timeoutMs;
     this.#budgetsMs = { excuses: budgetMs, confirmations: budgetMs };
   }
