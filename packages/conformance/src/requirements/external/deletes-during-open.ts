@@ -70,7 +70,7 @@ async function deleteBeforeEachRequest(
   );
   const count = relay.messages.request;
   for (let request = Math.max(0, count - mostRequests); request < count; request++) {
-    await applyAll(other, names);
+    await applyBetweenKept(other, names);
     let deleting = Promise.resolve();
     let heldMs = 0;
     const opening = reopen(request, async () => {
@@ -98,12 +98,19 @@ async function raceDeletes(store: Store, other: StoreBackend): Promise<void> {
   const what = "an open during which another handle deleted resources";
   for (let race = 0; race < races; race++) {
     await store.backend.close();
-    await applyAll(other, names);
+    await applyBetweenKept(other, names);
     const deleting = awaitedLater(deleteAll(other, names.toReversed()));
     await assertResolves(store.reopen(), what);
     await deleting;
     await assertOnlyKept(store.backend, what);
   }
+}
+
+/** Some systems list keys in the order of their creation. */
+async function applyBetweenKept(backend: StoreBackend, names: readonly string[]): Promise<void> {
+  const last = keptNames.slice(-1);
+  await deleteAll(backend, last);
+  await applyAll(backend, [...names, ...last]);
 }
 
 async function applyAll(backend: StoreBackend, names: readonly string[]): Promise<void> {
