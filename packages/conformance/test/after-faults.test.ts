@@ -3,18 +3,19 @@
 import { BackendError } from "@engenho/sdk";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { remoteSubject } from "../mutants/subjects/remote/subject.ts";
-import { requirements, runSuite, type Subject } from "../src/index.ts";
+import { requirements, type RunOptions, runSuite, type Subject } from "../src/index.ts";
 import { withDeletesDuringOpen } from "../src/requirements/external/deletes-during-open.ts";
 import guardFile from "./fixtures/killed/guard-file.ts";
 import { durableMemory } from "./support/durable-memory.ts";
 import { runAll, runOne } from "./support/fake-backend.ts";
+import { runCommand } from "./support/run-command.ts";
 
 afterEach(() => void vi.unstubAllEnvs());
 
 const passed = /^passed$/;
 
-async function quickResult(id: string, subject: Subject, skip: string[] = []) {
-  const [result] = (await runAll(requirements, subject, { ids: [id], quick: true, skip }))
+async function quickResult(id: string, subject: Subject, options: RunOptions = {}) {
+  const [result] = (await runAll(requirements, subject, { ids: [id], quick: true, ...options }))
     .requirements;
   return result?.message ?? result?.status;
 }
@@ -27,6 +28,14 @@ test.each([
 ])("a store that finds a stale lock file and %s", async (habit, result) => {
   vi.stubEnv("GUARD", habit);
   expect(await quickResult("DUR-026", guardFile)).toMatch(result);
+});
+
+test("a skipped DUR-002 fails no other check, and the repeat command skips it too", async () => {
+  const subject = "test/fixtures/killed/guard-file.ts";
+  const args = [subject, "--quick", "--filter=CORE-001,DUR-026", "--skip=DUR-002"];
+  expect((await runCommand(args, { GUARD: "refuses to open" })).status).toBe(0);
+  const { stdout } = await runCommand(args, { GUARD: "leaves it" });
+  expect(stdout).toContain("--skip DUR-002 --filter DUR-026");
 });
 
 test.each(["DUR-002", "DUR-008"])("%s finds a store that recovers without its lock", async (id) => {
@@ -45,7 +54,9 @@ test.each(["DUR-002", "DUR-008"])("%s finds a store that recovers without its lo
       }),
   };
   expect(await quickResult(id, unlocked)).toMatch(/a second handle opened the exclusive store/);
-  expect(await quickResult(id, unlocked, ["CORE-017"])).toMatch(passed);
+  expect(await quickResult(id, unlocked, { skip: ["CORE-017"] })).toMatch(passed);
+  const listing = { ...unlocked, knownFailures: { "CORE-017": "accepted" } };
+  expect(await quickResult(id, listing)).toMatch(passed);
   expect(await quickResult(id, correct)).toMatch(passed);
 });
 
@@ -74,16 +85,19 @@ describe.each([true, false])("a key vanishes during a load (endpoint: %s)", (has
   test.each([
     ["throws", /another handle deleted resources should have resolved/],
     ["stops", /list after an open .* another handle deleted resources/],
+    ["stops, and reads the oldest key first", /list after an open/],
     ["goes on", passed],
   ])("and the load %s", async (habit, result) => {
     const subject = remoteSubject({ hasEndpoint }, (inner, { api }) => ({
       async readRows() {
         const rows = [];
-        for (const { key } of await inner.readRows()) {
+        const listed = [...(await inner.readRows())];
+        if (habit.includes("oldest")) listed.sort((one, other) => one.position - other.position);
+        for (const { key } of listed) {
           const [row] = await api.range(key, "", 1);
           if (row?.key === key) rows.push(row);
           else if (habit === "throws") throw new Error("the value is null");
-          else if (habit === "stops") break;
+          else if (habit.startsWith("stops")) break;
         }
         return rows;
       },

@@ -2,11 +2,11 @@
 
 import type { StoreBackend } from "@engenho/sdk";
 import type { Instance } from "../stores/check-context.ts";
-import { currentScope } from "../stores/leaks/requirement-scope.ts";
 import { subjectOf } from "../stores/open-stores.ts";
 import { withResultTimeout } from "../stores/timing/result-timeout.ts";
 import { assertEqual, assertResolves, rejection, violate } from "./assertions.ts";
 import { fixturesOf } from "./fixtures/fixtures.ts";
+import { isWaived } from "./lock-rules.ts";
 import { enforcing } from "./violations.ts";
 
 /** The name of the resource that is written, or the start of that name. */
@@ -33,8 +33,7 @@ export async function assertStillWorks(
 
 /**
  * Fails unless the store takes a write, reads it and deletes it, and keeps a second handle out if
- * it is exclusive and the user has not skipped that rule. A backend's error passes through, so that
- * a caller can wait out an outage.
+ * it is exclusive. A backend's error passes through, so that a caller can wait out an outage.
  */
 export async function probeStore(store: Instance, { when, name, lockRule }: Probe): Promise<void> {
   const { backend } = store;
@@ -44,8 +43,8 @@ export async function probeStore(store: Instance, { when, name, lockRule }: Prob
   const value = fixtures.valueOf(await backend.get(ref, format));
   assertEqual(value, "probe", `${when}: the value of ${name} after the next apply`);
 
-  const isSkipped = currentScope()?.skipped?.some((id) => id === "CORE-017" || id === lockRule);
-  const second = isSkipped === true ? undefined : await secondHandle(store, when);
+  const ignoresLock = isWaived("CORE-017") || isWaived(lockRule);
+  const second = ignoresLock ? undefined : await secondHandle(store, when);
   try {
     // A handle may lose its lock with its connection. It must then refuse this write.
     await backend.delete(ref);

@@ -1,5 +1,6 @@
 /** Runs the suite for the command: loads the subjects, shows progress and writes the reports. */
 
+import { lockRules } from "../checks/lock-rules.ts";
 import { type Invocation, limitOptions, replayCommand } from "../report/replay-command.ts";
 import { filesOf } from "../report/report-files.ts";
 import { requirements } from "../requirements/index.ts";
@@ -111,7 +112,7 @@ function planRun(parsed: Arguments, targets: readonly Target[]): Plan {
 
 /** The options that a replay command must repeat, other than those which decide the cases. */
 function commandOptions(parsed: Arguments): Pick<Report, "commandOptions"> {
-  const { backends, knownFailures, knownFlaky, full } = parsed;
+  const { backends, knownFailures, knownFlaky, full, skip } = parsed;
   const words = [
     ...backends.flatMap((backend) => ["--backend", safeName(backend)]),
     ...limitOptions(parsed),
@@ -120,6 +121,8 @@ function commandOptions(parsed: Arguments): Pick<Report, "commandOptions"> {
   // Without these, a check would stop at a known failure before it reaches the new one.
   if (knownFailures) words.push("--known-failure", Object.keys(knownFailures).join(","));
   if (knownFlaky) words.push("--known-flaky", knownFlaky.join(","));
+  const unskipped = new Set(selectRequirements(requirements, { skip }).map(({ id }) => id));
+  for (const rule of lockRules) if (!unskipped.has(rule)) words.push("--skip", rule);
   return words.length === 0 ? {} : { commandOptions: words };
 }
 

@@ -57,7 +57,7 @@ export async function runAttempt(
   const scope = createScope(requirement.id, settings);
   const calls = new CallLog();
   scope.history = calls.history;
-  scope.skipped = task.skipped;
+  scope.waived = task.waived;
   const log = comparisonLog();
   if (log !== undefined) calls.history.records = [];
   const stores = new OpenStores(prepared.subject, settings, { calls, throughHandle, leaveMarker });

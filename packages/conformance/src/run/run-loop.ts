@@ -199,10 +199,11 @@ export class RunLoop {
     const signal = AbortSignal.any([stopping, this.#server.gone]);
     // The result of the check that made room for this one may stop the run.
     await nextTurn();
-    const { executor, skipped } = this.#options;
+    const { executor, skipped = [] } = this.#options;
+    const waived = [...skipped, ...this.#reasons.keys()];
     const attempt = signal.aborted
       ? stoppedAttempt
-      : await executor.run(this.#prepared, { ...task, skipped }, signal);
+      : await executor.run(this.#prepared, { ...task, waived }, signal);
     const reviewed = await this.#server.review(attempt, task.requirement, signal);
     return { ...reviewed, part: task.part };
   }

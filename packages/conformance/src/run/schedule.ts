@@ -12,8 +12,8 @@ export interface Task {
   readonly continues?: boolean;
   /** Whether the run accepts some bugs. Default: false. */
   readonly hasKnownFailures?: boolean;
-  /** The requirements that `--skip` leaves out. */
-  readonly skipped?: readonly string[] | undefined;
+  /** The requirements that the user skips, or lists as known failures. */
+  readonly waived?: readonly string[] | undefined;
   /** Whether it is a second attempt, which runs alone. Default: false. */
   readonly isRepeat?: boolean;
   /** Whether it only finds out if a failure also occurs alone. Default: false. */

@@ -37,8 +37,8 @@ export interface RequirementScope {
   readonly driverWork: Set<string>;
   /** The calls on its stores, for the trace of a failure. */
   history?: CallHistory;
-  /** The requirements that `--skip` leaves out of its run. */
-  skipped?: readonly string[] | undefined;
+  /** The requirements that the user skips, or lists as known failures. */
+  waived?: readonly string[] | undefined;
   /** Unhandled rejections and uncaught exceptions. */
   readonly strayErrors: unknown[];
   /** The live timers, sockets and other handles created in this scope, by async id. */

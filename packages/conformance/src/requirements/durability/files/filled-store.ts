@@ -3,6 +3,7 @@
 import fc from "fast-check";
 import { assertResolves, fail, violate } from "../../../checks/assertions.ts";
 import { leastBodyBytes } from "../../../checks/fixtures/fixtures.ts";
+import { isWaived } from "../../../checks/lock-rules.ts";
 import { isQuick } from "../../../stores/check-settings.ts";
 import type { Context, Store } from "../../../stores/context.ts";
 import { bytesIn, type Image, listFiles, readImage } from "../../../stores/files/image.ts";
@@ -88,11 +89,18 @@ async function followsItsFiles({ store, state, image }: FilledStore): Promise<bo
  *
  * @param when What happened to that process, for the message of a failure.
  */
-export async function stateAfterChild(store: Store, when: string): Promise<State> {
+export async function stateAfterChild(
+  context: Context,
+  store: Store,
+  when: string,
+): Promise<State> {
   try {
     return await stateOf(await store.reopen(), "after that");
   } catch (error) {
-    if (backendErrorIn(error)?.code === "locked")
+    const isLocked = backendErrorIn(error)?.code === "locked";
+    if (isLocked && isWaived("DUR-002"))
+      context.notApplicable("the lock of a killed process blocks the store, which DUR-002 tests");
+    if (isLocked)
       violate("DUR-002", `${when}: its lock still blocks the store: ${errorLine(error)}`, error);
     return fail(`${when}: the store can no longer be read: ${errorLine(error)}`, error);
   }

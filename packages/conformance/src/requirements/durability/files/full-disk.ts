@@ -48,7 +48,7 @@ async function checkLimit(
 
   const sign = result.refusal === undefined ? "no call failed" : result.refusal;
   const when = `a process wrote while no file could grow beyond ${limit} bytes, as on a full disk`;
-  const found = await stateAfterChild(store, when);
+  const found = await stateAfterChild(context, store, when);
   // A write that was not acknowledged may have happened.
   const happened = waves.flat().filter((write, call) => {
     const value = write.verb === "apply" ? write.value : undefined;

@@ -67,7 +67,7 @@ async function checkLifecycle(
     const { phase, acknowledged } = kill;
     const when = withoutMark(store, describeKill(kill, plan));
     await store.replaceFiles(kill.image, "as the kill left them");
-    const found = await stateAfterChild(store, when);
+    const found = await stateAfterChild(context, store, when);
     const loss = lossIn(found, stateAfter(acknowledged));
     const hasNextWrite =
       phase === "write" && lossIn(found, stateAfter(acknowledged + 1)) === undefined;
