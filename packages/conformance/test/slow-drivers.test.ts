@@ -1,12 +1,21 @@
 /** A driver's speed decides neither which cases run, nor whether it counts as hung. */
 
 import { setTimeout as sleep } from "node:timers/promises";
-import { createBackend, type Driver, encodeSnapshot, wrapBackend } from "@engenho/sdk";
+import {
+  BackendError,
+  createBackend,
+  type Driver,
+  encodeSnapshot,
+  wrapBackend,
+} from "@engenho/sdk";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { mutants } from "../mutants/index.ts";
+import { remoteSubject } from "../mutants/subjects/remote/subject.ts";
 import { applyNamed } from "../src/checks/fixtures/apply-manifests.ts";
 import { fixturesOf } from "../src/checks/fixtures/fixtures.ts";
 import { snapshotEntry } from "../src/checks/fixtures/snapshot-entry.ts";
+import { scenario } from "../src/checks/scenarios/checks.ts";
+import { restoreLargeSnapshot } from "../src/checks/scenarios/steps/sizes.ts";
 import { createPaint } from "../src/cli/paint.ts";
 import { summaryLines } from "../src/cli/summary.ts";
 import {
@@ -62,6 +71,22 @@ test("a call that writes one key again and again times out", async () => {
     { timeoutMs },
   );
   expect(report).toMatchObject({ status: "failed", failureKind: "timeout" });
+});
+
+test.each([
+  ["unavailable", "passed"],
+  ["internal", "failed"],
+] as const)("a handle that is %s while it loads a large restore has %s", async (code, status) => {
+  let refusals = 0;
+  const reloading = wrapSubject(remoteSubject(), (inner) =>
+    wrapBackend(inner, {
+      restore: (bytes) => inner.restore(bytes).finally(() => (refusals = 2)),
+      list: (...args) =>
+        refusals-- > 0 ? Promise.reject(new BackendError(code, "loading")) : inner.list(...args),
+    }),
+  );
+  const report = await runOne(scenario(restoreLargeSnapshot({ count: 5 })), reloading);
+  expect(report.status).toBe(status);
 });
 
 function emptying(): Subject {

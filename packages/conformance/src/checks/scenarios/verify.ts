@@ -43,7 +43,11 @@ export async function catchUp(scenario: Scenario, limitMs?: number): Promise<voi
       backend,
       () => verifyGet(scenario, ref, bodies.fullestFormat(ref.kind)),
       limitMs,
-    );
+    ).catch((error: unknown) => {
+      // The caller may try again.
+      caughtUpTo.set(backend, from);
+      throw error;
+    });
   }
 }
 

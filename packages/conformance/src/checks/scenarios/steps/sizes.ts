@@ -6,9 +6,10 @@
 import { BackendError, referenceKey, type ResourceRef } from "@engenho/sdk";
 import { listFiles } from "../../../stores/files/image.ts";
 import { backendErrorIn } from "../../../stores/history/fault-judge.ts";
-import { rejection } from "../../assertions.ts";
+import { isOutage, rejection } from "../../assertions.ts";
 import { maxBodyBytesOf } from "../../fixtures/kind-capabilities.ts";
 import { restores, snapshots } from "../../fixtures/snapshot-capabilities.ts";
+import { retryUntilRecovered } from "../../outages.ts";
 import type { Entry } from "../bodies.ts";
 import { withRevision } from "../conditions.ts";
 import { snapshotOf } from "../model.ts";
@@ -186,8 +187,12 @@ export function restoreLargeSnapshot({ count }: { readonly count: number }): Ste
         scenario.notes.add(`a restore of ${length} resources was refused with too_large`);
       }
       // The second handle gets the restore from the change stream, which has pages of its own.
-      await useHandle(scenario, scenario.handles.at(-1) ?? scenario.backend);
-      await verifyList(scenario, place.kind, undefined, format);
+      const verify = async (): Promise<void> => {
+        await useHandle(scenario, scenario.handles.at(-1) ?? scenario.backend);
+        await verifyList(scenario, place.kind, undefined, format);
+      };
+      // It may reload instead, and is unavailable if that takes longer than `feedTimeoutMs`.
+      await retryUntilRecovered("a handle did not show the restore", verify, isOutage);
       await listPastCaches(scenario, random, place.kind);
     }
   });
