@@ -121,7 +121,6 @@ export function diskStore({
       truncate: (context, ref) =>
         rewrite(placeOf(context), pathOf(ref), (bytes) => bytes.slice(0, bytes.length / 2)),
       block: async (context, ref) => void placeOf(context).blocked.add(pathOf(ref)),
-      // The last byte belongs to the payload, so the envelope still decodes.
       // This changes the checksum. The SDK itself would notice a manifest that no longer parses.
       alter: (context, ref) =>
         rewrite(placeOf(context), pathOf(ref), (bytes) => bytes.with(0, (bytes.at(0) ?? 0) ^ 1)),
