@@ -9,7 +9,7 @@ import { type TestProjectInlineConfiguration, defineConfig } from "vitest/config
 import { PackagingFirst } from "./tools/tests/packaging-first.ts";
 import { QuickSummary } from "./tools/tests/quick-summary.ts";
 import { slowFiles } from "./tools/tests/slow-files.ts";
-import { SlowestFiles } from "./tools/tests/slowest-files.ts";
+import { TestTimes } from "./tools/tests/test-times.ts";
 
 type ProjectOptions = NonNullable<TestProjectInlineConfiguration["test"]>;
 
@@ -154,7 +154,7 @@ export default defineConfig({
     // More workers than cores, because many tests wait for disks, servers and timers.
     maxWorkers: Math.max(4, availableParallelism() - 1),
     sequence: { sequencer: PackagingFirst },
-    reporters: isQuick ? ["minimal", new QuickSummary()] : ["default", "json", new SlowestFiles()],
+    reporters: isQuick ? ["minimal", new QuickSummary()] : ["default", "json", new TestTimes()],
     coverage: {
       provider: "custom",
       customProviderModule: `${import.meta.dirname}/tools/tests/coverage.ts`,

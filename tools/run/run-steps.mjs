@@ -1,6 +1,7 @@
 /** Runs steps in stages, reports each result, and leaves no child process behind. */
 
 import { spawn } from "node:child_process";
+import { appendFileSync } from "node:fs";
 import { constants } from "node:os";
 import { delimiter, resolve } from "node:path";
 import { withoutShell } from "./without-shell.mjs";
@@ -9,6 +10,10 @@ import { withoutShell } from "./without-shell.mjs";
 
 /** How many steps of one stage run at once. */
 const CONCURRENCY = 2;
+
+/** The file in which `.ci/run` collects the times. Tasks that a test runs must not add to it. */
+const { ENGENHO_STEP_TIMES: timesFile } = process.env;
+delete process.env["ENGENHO_STEP_TIMES"];
 
 /**
  * Runs the stages one after another, in the current directory; the first failure ends it all.
@@ -32,6 +37,7 @@ export async function runSteps(stages) {
     for (let step = queue.shift(); step !== undefined && exitCode === 0; step = queue.shift()) {
       const { code, output, seconds } = await runStep(step, children);
       if (exitCode !== 0) return; // Stopped because of another: not this step's fault.
+      if (timesFile) appendFileSync(timesFile, `${seconds.padStart(8)} s  ${step.name}\n`);
       if (code !== 0 || !step.hasLastWord) {
         console.log(`${code === 0 ? "✓" : "✗"} ${step.name} (${seconds} s)`);
       }
