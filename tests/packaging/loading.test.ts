@@ -143,6 +143,26 @@ test.each([
   expect(code, output).toBe(0);
 });
 
+test.each([
+  ["an ES module", "plugin.ts", process.execPath, {}],
+  ["CommonJS", "plugin.ts", process.execPath, { "pkg/package.json": "{}" }],
+  ["JavaScript", "plugin.js", process.execPath, {}],
+  ["the oldest Node", "plugin.ts", oldestNode, {}],
+])("an alias for a package's types spares the other settings: %s", async (_, file, node, files) => {
+  const aliases = { "@/*": ["./src/*"], client: ["./client.d.ts"] };
+  const directory = await write({
+    ...files,
+    "pkg/tsconfig.json": tsconfig({ paths: aliases, ...decorators }),
+    "pkg/client.d.ts": "export declare class Client {}",
+    "pkg/node_modules/client/index.js": "exports.Client = class {};",
+    "pkg/src/lib.ts": `import { Client } from "client"; new Client();${decorated}`,
+    [`pkg/src/${file}`]: aliased + plugin.replaceAll(": string", ""),
+  });
+  const args = [bin, "mine:x", "--backend", `mine=./pkg/src/${file}`, "--filter", "CORE-001"];
+  const { code, output } = await runCommand(node, args, directory, environment);
+  expect(code, output).toBe(0);
+});
+
 test("a scheme that ends like the name of a secret stays in repeat commands", async () => {
   const directory = await write({ "p.ts": plugin.replace("entries.delete", "entries.has") });
   const args = [bin, "akey:x", "--backend", "akey=./p.ts", "--quick", "--filter", "CORE-100"];

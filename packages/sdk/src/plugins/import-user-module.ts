@@ -1,6 +1,9 @@
 /** Imports a user's subject or plugin, in TypeScript or JavaScript, without a build step. */
 
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire, registerHooks, type ResolveHookSync } from "node:module";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { reasonOf } from "./import-failure.ts";
 import {
@@ -8,6 +11,7 @@ import {
   defaultTsconfig,
   tsconfigAdvice,
   type TsconfigReader,
+  withoutTypeAliases,
 } from "./tsconfig.ts";
 
 /**
@@ -91,9 +95,34 @@ async function enableTypeScript(module: string, from: string): Promise<string | 
   // Both loaders: outside a package of type "module", Node may load a file as CommonJS. They are
   // imported, not required, because tsx's CommonJS build cannot register its ESM loader on Node 22.
   const urls = ["tsx/cjs/api", "tsx/esm/api"].map((api) => resolvePackage(api, from, from));
-  const loaders: readonly { register(options: object): unknown }[] = await Promise.all(
-    urls.map((url) => import(url)),
-  );
+  const loaders: readonly Loader[] = await Promise.all(urls.map((url) => import(url)));
+  if (tsconfig === undefined) return register(loaders, undefined);
+  const reader = await loadTsconfigReader(from);
+  const reduced = reader && withoutTypeAliases(reader, tsconfig, fileURLToPath(module));
+  if (reduced === undefined) return register(loaders, tsconfig);
+  // tsx takes its settings only from a file, which it reads at once.
+  let directory: string;
+  try {
+    directory = mkdtempSync(join(tmpdir(), "engenho-tsconfig-"));
+  } catch {
+    // The filesystem may be read-only. If the module needs its tsconfig, its error says so.
+    return register(loaders, undefined);
+  }
+  try {
+    writeFileSync(join(directory, "tsconfig.json"), JSON.stringify(reduced));
+    register(loaders, join(directory, "tsconfig.json"));
+    return tsconfig;
+  } finally {
+    rmSync(directory, { recursive: true });
+  }
+}
+
+interface Loader {
+  register(options: object): unknown;
+}
+
+/** Returns the tsconfig that applies. */
+function register(loaders: readonly Loader[], tsconfig: string | undefined): string | undefined {
   // The CommonJS loader has no such option. The programs that a plugin starts must not inherit it.
   if (tsconfig !== undefined) process.env["TSX_TSCONFIG_PATH"] = tsconfig;
   for (const loader of loaders) loader.register({ tsconfig });
