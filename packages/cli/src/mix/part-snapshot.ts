@@ -21,7 +21,7 @@ import {
   stateOf,
 } from "./record.ts";
 import { refuse } from "./refusals.ts";
-import { type Layout, type Membership, routeOf } from "./rules/layout.ts";
+import { hasKey, type Layout, type Membership, routeOf } from "./rules/layout.ts";
 
 /** In a snapshot only: says that it is of one part, although it has misplaced resources. */
 const partNote = "one part";
@@ -99,11 +99,11 @@ export async function restoreWithRecord(
 function keepsRecord({ record, key }: Part, source: MixRecord): boolean {
   if (stateOf(record) === stateOf(source)) return true;
   const keysOf = ({ parts }: Layout): readonly string[] => parts.flatMap(({ keys }) => keys);
-  const own = layoutsOf(record).find((layout) => keysOf(layout).includes(key));
+  const own = layoutsOf(record).find((layout) => hasKey(keysOf(layout), key));
   if (own === undefined) return false;
   const theirs = layoutsOf(source).find(({ mix }) => mix === own.mix);
   if (theirs === undefined) return true;
   // A copy of all parts has the same ids at other locations.
-  const isElsewhere = !keysOf(theirs).some((one) => keysOf(own).includes(one));
+  const isElsewhere = !keysOf(own).some((one) => hasKey(keysOf(theirs), one));
   return isElsewhere && isDeepStrictEqual(theirs.routes, own.routes);
 }

@@ -5,6 +5,7 @@ import { shellWord } from "../terminal/shell-word.ts";
 import type { Parts } from "./parts.ts";
 import type { Match, Member } from "./rules/compare.ts";
 import type { Decision } from "./rules/decide.ts";
+import { hasKey } from "./rules/layout.ts";
 import { argumentFor, findProblems, type Problem } from "./rules/problems.ts";
 
 const maxListed = 10;
@@ -139,7 +140,7 @@ function describeMissing(parts: Parts, { part, store }: Match): string {
   }
   const absence = parts.all.find(({ address }) => address === store.address)?.absence;
   const failure = absence?.code === "internal" ? ` (${absence.reason})` : "";
-  const elsewhere = part.keys.includes(store.key)
+  const elsewhere = hasKey(part.keys, store.key)
     ? ""
     : `, or use other stores if another cluster file has it at ${part.keys.at(-1)}`;
   return `the part ${store.address} is missing, emptied or replaced${failure}: mount its disk or bring back its data${elsewhere}`;

@@ -10,7 +10,7 @@ import type { Part } from "./part.ts";
 import { asSnapshotOfPart, recordOfPart, restoreWithRecord } from "./part-snapshot.ts";
 import { layoutsOf, membershipsOf } from "./record.ts";
 import { refuse } from "./refusals.ts";
-import { isOfPart, type Layout } from "./rules/layout.ts";
+import { hasKey, isOfPart, type Layout } from "./rules/layout.ts";
 
 /**
  * Hides the record, if the store has one. After a failure, the store is closed.
@@ -81,7 +81,7 @@ function checkServedPart({ record, key, address }: Part, { report }: OpenPurpose
     const others = parts.filter(({ id }) => id !== part).map((one) => one.address);
     if (others.length === 0) continue;
     const mix = `one part of a mix with ${others.join(", ")}`;
-    if (parts.some(({ keys }) => keys.includes(key)))
+    if (parts.some(({ keys }) => hasKey(keys, key)))
       refuse(`${address} is ${mix}: serve the cluster file, or a copy of this part`);
     report?.(
       `warning: ${address} is ${mix}, whose objects will look deleted: unless it is a copy, serve the cluster file`,

@@ -1,9 +1,9 @@
 /** A mix whose addresses are connection strings. */
 
-import { globSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, globSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { decodeEnvelope, encodeEnvelope } from "@engenho/sdk";
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { configMap, directoryWith, engenho } from "../support.ts";
 import { both, secret } from "./site.ts";
 
@@ -46,10 +46,21 @@ async function mixOf(secrets: string, otherwise: string) {
   return { root, file, route, run, get, records, recorded };
 }
 
+function editRecords(paths: readonly string[], from: string, to: string) {
+  for (const path of paths) {
+    const envelope = decodeEnvelope(readFileSync(path));
+    const text = Buffer.from(envelope.payload).toString().replaceAll(from, to);
+    writeFileSync(path, encodeEnvelope({ ...envelope, payload: Buffer.from(text) }));
+  }
+}
+
 test.for([
   "db:password=Hunter22 dbname=",
   "db:host=h password = Hunter22 dbname=",
   "db:h,password=Hunter22,db=",
+  "db:secret=Hunter22 dbname=",
+  "db:apiKey=Hunter22 dbname=",
+  "db://h?AccountKey=Hunter22&db=",
 ])("the password of %s is neither printed nor recorded", async (prefix) => {
   const { run, file, recorded } = await mixOf(`${prefix}p1`, `${prefix}p2`);
   expect(recorded()).toMatch(/\*\*\*.db\w*=p1/);
@@ -60,11 +71,7 @@ test.for([
 test("records with passwords still open, and lose them at the next change", async () => {
   const prefix = "db:password=Hunter22 dbname=";
   const { run, file, route, get, records, recorded } = await mixOf(`${prefix}p1`, `${prefix}p2`);
-  for (const path of records()) {
-    const envelope = decodeEnvelope(readFileSync(path));
-    const text = Buffer.from(envelope.payload).toString().replaceAll("***", "Hunter22");
-    writeFileSync(path, encodeEnvelope({ ...envelope, payload: Buffer.from(text) }));
-  }
+  editRecords(records(), "***", "Hunter22");
   expect(recorded()).toContain("Hunter22");
   expect(await get()).toEqual({ status: 0, stdout: both, stderr: "" });
   route(`${prefix}p3`, [`${prefix}p1`]);
@@ -93,4 +100,36 @@ test("a retired part that is recorded like one in use is refused, until it is sp
   expect((await get()).stdout).toBe(both);
   route(`${prefix}k3`);
   expect((await get()).stdout).toBe(both);
+});
+
+describe.for(["db:key=", "db:host=h;rootKey="])("a copy of %spassengers", (prefix) => {
+  test.for(["this release", "0.2.0"])("must be current, in a mix of %s", async (release) => {
+    const { root, run, file, route, get, records } = await mixOf(`${prefix}passengers`, "./rest");
+    if (release === "0.2.0") editRecords(records(), "passengers", "***");
+    expect(await get()).toEqual({ status: 0, stdout: both, stderr: "" });
+    const write = (name: string) => {
+      writeFileSync(join(root, "more.yaml"), secret(name));
+      return run("apply", "-f", join(root, "more.yaml"), "-s", file);
+    };
+    const copyTo = (name: string) =>
+      cpSync(join(root, "passengers"), join(root, name), { recursive: true });
+    expect(await write("first")).toMatchObject({ status: 0, stderr: "" });
+    copyTo("outdated");
+    await write("second");
+    copyTo("current");
+
+    route(`${prefix}outdated`);
+    expect((await write("third")).stderr).toContain("has other content");
+    route(`${prefix}current`);
+    expect(await write("third")).toMatchObject({ status: 0 });
+    expect((await get()).stdout).toContain("secret/second");
+  });
+});
+
+test("a copy whose original has masked URL parameters gets a warning", async () => {
+  const { root, run, file, route } = await mixOf("db://host?keyspace=k1", "./rest");
+  cpSync(join(root, "k1"), join(root, "k2"), { recursive: true });
+  route("db://host?keyspace=k2");
+  const { stderr } = await run("apply", "-f", join(root, "objects.yaml"), "-s", file);
+  expect(stderr).toMatch(/warning: .*keyspace/);
 });

@@ -2,6 +2,7 @@
 
 import type { MixFile, Store } from "./facts.ts";
 import {
+  hasKey,
   isOfPart,
   type Layout,
   lists,
@@ -20,7 +21,7 @@ export function roleOf(file: MixFile, { address, isShared, keeps }: Store): Role
 }
 
 export function isAtKey(store: Store | undefined, { keys }: RecordedPart): boolean {
-  return store !== undefined && [store.key, ...store.aliases].some((key) => keys.includes(key));
+  return store !== undefined && [store.key, ...store.aliases].some((key) => hasKey(keys, key));
 }
 
 /** The store's membership in the layout's mix, or the id that it has for a mix to come. */

@@ -1,6 +1,6 @@
 /** What the parts remember about their mix. docs/formats.md describes it. */
 
-import type { ResourceRef } from "@engenho/sdk";
+import { redactAddress, type ResourceRef } from "@engenho/sdk";
 
 export interface Selector {
   readonly kinds?: readonly string[];
@@ -63,6 +63,11 @@ export interface Membership {
 
 /** In `earlierRoutes`, the id of a part that the mix no longer has. */
 export const unknownPart = "unknown";
+
+/** Up to version 0.2.0, every key was masked like an address. The next writer replaces it. */
+export function hasKey(recorded: readonly string[], key: string): boolean {
+  return recorded.includes(key) || recorded.includes(redactAddress(key));
+}
 
 export function lists(layout: Layout | null | undefined, id: string | undefined): boolean {
   return layout?.parts.some((part) => part.id === id) ?? false;

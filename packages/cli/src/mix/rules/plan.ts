@@ -4,6 +4,7 @@ import { type Comparison, type Match, type Member, otherMemberships } from "./co
 import type { Store } from "./facts.ts";
 import { isAtKey, membershipOf } from "./find-layout.ts";
 import {
+  hasKey,
   isOfPart,
   type Layout,
   lists,
@@ -282,8 +283,8 @@ function recordedPartOf({ id, store, match, keepsRecord }: Member): RecordedPart
   const part = { id, address, keys: [key], earlierKeys: [], hasRecord: keepsRecord };
   // A directory has one spelling, and an original that was examined is another store.
   if (!isShared || match === undefined || typeof match.original === "object") return part;
-  const keys = match.part.keys.filter((one) => one !== key);
-  const earlierKeys = match.part.earlierKeys.filter((one) => one !== key);
+  const keys = match.part.keys.filter((one) => !hasKey([one], key));
+  const earlierKeys = match.part.earlierKeys.filter((one) => !hasKey([one], key));
   return isAtKey(store, match.part)
     ? { ...part, keys: [...keys, key], earlierKeys }
     : { ...part, earlierKeys: [...earlierKeys, ...keys] };
