@@ -157,6 +157,7 @@ const namesByFolder: Readonly<Record<string, readonly string[]>> = {
   "packages/cli/test": [
     "cluster-file",
     "damaged-manifest",
+    "damaged-takeover",
     "etcd-handover",
     "etcd-tools",
     "etcd-url",

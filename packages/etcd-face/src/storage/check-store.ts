@@ -67,3 +67,10 @@ function problemOf(store: StoreBackend): string | undefined {
   if (!hasPreconditions(store)) return "it is shared, but lacks conditional writes";
   return reads === "linearizable" ? undefined : "it is shared, but its reads are not linearizable";
 }
+
+/** Names a damaged envelope, with which no face can load the store. */
+export function envelopeDamage(store: StoreBackend): string | undefined {
+  const [first] = store.diagnostics().damaged;
+  if (first === undefined) return undefined;
+  return `${first.where} cannot be read (${first.reason}): run engenho doctor on the store`;
+}
