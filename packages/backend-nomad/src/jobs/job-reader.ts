@@ -6,8 +6,6 @@ import {
   type DamagedEntry,
   decodeEnvelope,
   encodeEnvelope,
-  nomadHcl,
-  referenceKey,
   type ResourceRef,
   type Revision,
   type StoredEntry,
@@ -15,8 +13,8 @@ import {
 import { readJobAfter, readSource, type Source } from "./job-history.ts";
 import { type Job, namespaceOf, referenceOf, revisionOf, type StoreScope } from "./job.ts";
 import { jobAsJson, markOf, metaKeys } from "./marks.ts";
-import { nomadJson } from "./nomad-json.ts";
 import { describesJob, type SourceCheckOptions } from "./source-check.ts";
+import { isExpression, sourceEnvelope } from "./source-envelope.ts";
 
 /** What readers see of a job. */
 export type JobView = { readonly entry: StoredEntry } | { readonly damaged: DamagedEntry };
@@ -113,12 +111,13 @@ export class JobReader {
     const payload = new TextEncoder().encode(source.Source);
     const stored = storedEnvelope(job, payload);
     if (stored !== undefined) return stored;
-    const adapter = source.Format === "json" ? nomadJson : nomadHcl;
-    const defined = adapter.reference(payload);
-    const namespace = defined.namespace ?? this.#options.defaultNamespace;
-    if (referenceKey({ ...defined, namespace }) !== referenceKey(ref))
-      throw new Error("it defines a different job");
-    return encodeEnvelope({ ref, format: adapter.format, payload });
+    try {
+      return sourceEnvelope(source, ref, this.#options);
+    } catch (error) {
+      if (!isExpression(error, payload)) throw error;
+      // Nomad has evaluated it to this reference.
+      return encodeEnvelope({ ref, format: "hcl", payload });
+    }
   }
 }
 

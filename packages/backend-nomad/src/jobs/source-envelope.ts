@@ -1,0 +1,31 @@
+/** Builds the envelope of a job that has none in its `meta`. */
+
+import {
+  BackendError,
+  encodeEnvelope,
+  nomadHcl,
+  referenceKey,
+  type ResourceRef,
+} from "@engenho/sdk";
+import { syntaxProblem } from "@engenho/sdk/internal";
+import type { Source } from "./job-history.ts";
+import type { StoreScope } from "./job.ts";
+import { nomadJson } from "./nomad-json.ts";
+
+/** @throws Error If the source cannot be parsed, or does not spell out this reference. */
+export function sourceEnvelope(source: Source, ref: ResourceRef, scope: StoreScope): Uint8Array {
+  const payload = new TextEncoder().encode(source.Source);
+  const adapter = source.Format === "json" ? nomadJson : nomadHcl;
+  const defined = adapter.reference(payload);
+  const namespace = defined.namespace ?? scope.defaultNamespace;
+  if (referenceKey({ ...defined, namespace }) !== referenceKey(ref))
+    throw new Error("it defines a different job");
+  return encodeEnvelope({ ref, format: adapter.format, payload });
+}
+
+/** Whether {@link sourceEnvelope} failed only because the ID or namespace is an expression. */
+export function isExpression(error: unknown, payload: Uint8Array): boolean {
+  const field = BackendError.is(error) ? error.field : undefined;
+  if (field !== "job.id" && field !== "job.namespace") return false;
+  return syntaxProblem(payload, nomadHcl) === undefined;
+}
