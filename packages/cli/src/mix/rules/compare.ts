@@ -13,12 +13,20 @@ import {
   stampOf,
 } from "./layout.ts";
 
+/** What is wrong with a recorded part. One without a fault is sound. */
+export type Fault =
+  /** The file names no store for it, or that store is gone, emptied or replaced (rule 2). */
+  | "missing"
+  /** Its store is an old copy, which has not seen the mix's last change (rule 2). */
+  | "old"
+  /** Its store is a copy at another location, and the original differs or is in use (rule 3). */
+  | "copy";
+
 /** A recorded part, and the store that the file names for it. */
 export interface Match {
   readonly part: RecordedPart;
   readonly store: Store | undefined;
-  /** Undefined if the store is sound. A `copy` differs from its original, or that is in use. */
-  readonly fault: "missing" | "old" | "copy" | undefined;
+  readonly fault: Fault | undefined;
   /** Whether the store is at the part's recorded location, or all parts have moved together. */
   readonly isInPlace: boolean;
   /** Whether the store has the part's id at another location. */
@@ -78,7 +86,7 @@ export function compare(facts: Facts, nonce: string): Comparison {
   });
   const routes = file.routes.map(({ store: address, ...selector }) => {
     const member = members.find(({ store }) => store.address === address);
-    return { ...selector, part: member?.role === "essential" ? member.id : null };
+    return { ...selector, part: member?.role === "part" ? member.id : null };
   });
   const isLocked = matches.some(
     ({ store, fault, original }) => store?.isShared === false && !fault && !original,
@@ -145,7 +153,7 @@ function faultOf(
   part: RecordedPart,
   layout: Layout,
   original: Original | undefined,
-): Match["fault"] {
+): Fault | undefined {
   if (store?.exists !== true) return "missing";
   if (!part.hasRecord || store.hasDamagedRecord) return undefined;
   const membership = membershipOf(store, layout);

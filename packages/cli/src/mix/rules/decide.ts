@@ -1,6 +1,13 @@
 /**
  * Decides what a command may do with a cluster file and its stores. docs/mix-rules.md states the
  * rules. Nothing in this folder reads a store or a clock.
+ *
+ * A mix routes resources to several stores, its parts. Each part holds a record with the layout:
+ * the routes, and an id for every part. A change (a move, a restore, a `forget`, or new routes or
+ * addresses) gives the layout a new stamp, so a store with an earlier stamp is an old copy.
+ *
+ * `compare` matches the file's stores with the recorded parts, `findProblems` lists what could lose
+ * data, and `plan` orders the writes. `engenho forget` accepts a problem, and the loss with it.
  */
 
 import { compare, type Comparison } from "./compare.ts";

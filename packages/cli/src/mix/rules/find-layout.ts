@@ -11,13 +11,13 @@ import {
   type RecordedPart,
 } from "./layout.ts";
 
-/** Only `essential` stores are parts, whose loss the mix must notice. */
-export type Role = "essential" | "optional" | "retired";
+/** The mix must notice the loss of a part. An optional store may be lost. */
+export type Role = "part" | "optional" | "retired";
 
 export function roleOf(file: MixFile, { address, isShared, keeps }: Store): Role {
   if (file.retired.includes(address)) return "retired";
   const routes = file.routes.filter(({ store }) => store === address);
-  return keeps === "nothing" || mayBeLost(routes, isShared) ? "optional" : "essential";
+  return keeps === "nothing" || mayBeLost(routes, isShared) ? "optional" : "part";
 }
 
 export function isAtKey(store: Store | undefined, { keys }: RecordedPart): boolean {
@@ -74,7 +74,7 @@ function isOfAnotherFile(file: MixFile, stores: readonly Store[], layout: Layout
         isAtKey(store, part) || (store.address === part.address && (hasMoved || store.isEmpty)),
     );
   const belongsToThisFile = (store: Store): boolean =>
-    roleOf(file, store) === "essential" &&
+    roleOf(file, store) === "part" &&
     !layout.parts.some((part) => storeOf(part) === store) &&
     store.memberships.every((one) => one.layout === null) &&
     !(store.isEmpty && store.isShared);

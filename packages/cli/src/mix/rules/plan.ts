@@ -54,22 +54,24 @@ class Planner {
   /** The parts during a move or restore, which include the stores that resources may leave. */
   readonly #working: readonly Member[];
   /** The optional and retired stores that get a record. */
-  readonly #bystanders: readonly Member[];
+  readonly #nonParts: readonly Member[];
 
   constructor(comparison: Comparison, options: PlanOptions) {
     const durable = inWriteOrder(comparison).filter(({ store }) => store.keeps !== "nothing");
     const existing = durable.filter(({ store, role }) => store.exists || role !== "retired");
     this.#comparison = comparison;
     this.#options = options;
-    this.#staying = existing.filter(({ role }) => role === "essential");
+    this.#staying = existing.filter(({ role }) => role === "part");
     this.#working = existing.filter(
-      ({ role, match, store }) => role === "essential" || match !== undefined || store.hasMisplaced,
+      ({ role, match, store }) => role === "part" || match !== undefined || store.hasMisplaced,
     );
-    this.#bystanders = existing.filter(
+    this.#nonParts = existing.filter(
       (one) =>
         one.role === "optional" ||
         (one.role === "retired" &&
-          (this.#working.includes(one) || this.#posesAsPart(one) || this.#leavesOtherMixes(one))),
+          (this.#working.includes(one) ||
+            this.#isRecordedAsPart(one) ||
+            this.#leavesOtherMixes(one))),
     );
   }
 
@@ -102,16 +104,16 @@ class Planner {
       this.#leavesOtherMixes(one);
     const behind = [
       ...this.#staying.filter(isBehind),
-      ...this.#bystanders.filter((one) => isBehind(one) || this.#posesAsPart(one)),
+      ...this.#nonParts.filter((one) => isBehind(one) || this.#isRecordedAsPart(one)),
     ];
     const note = noteOf(this.#comparison.file);
-    const unaware = this.#staying.filter(
+    const withoutNote = this.#staying.filter(
       (one) => one.keepsRecord && !one.store.notes.includes(note) && !behind.includes(one),
     );
     return [
       ...this.#writeWithNote(isInterrupted ? this.#staying.filter(lacksStamp) : [], layout),
       ...this.#writeWithNote(behind, isInterrupted ? settled(layout) : layout),
-      ...unaware.map(({ store }): Step => ({ do: "write", store, note })),
+      ...withoutNote.map(({ store }): Step => ({ do: "write", store, note })),
     ];
   }
 
@@ -119,16 +121,16 @@ class Planner {
     const { layout, matches, hasMisplaced } = this.#comparison;
     const { work, nonce } = this.#options;
     const members = work === null ? this.#staying : this.#working;
-    const refilled = matches.filter(({ fault }) => work === "restore" && fault !== undefined);
+    const restored = matches.filter(({ fault }) => work === "restore" && fault !== undefined);
     const takeover = this.#takeover();
     const first = this.#firstLayout(members, takeover?.layout);
     const begin = [
-      ...matches.flatMap((match) => (refilled.includes(match) ? [] : this.#release(match))),
+      ...matches.flatMap((match) => (restored.includes(match) ? [] : this.#release(match))),
       ...(takeover?.steps ?? []),
       ...this.#assignIds(members),
       ...this.#writeWithNote(members, first),
     ];
-    const everyStore = [...this.#staying, ...this.#bystanders];
+    const everyStore = [...this.#staying, ...this.#nonParts];
     if (work === null) return [...begin, ...this.#writeWithNote(everyStore, settled(first))];
 
     const last: Layout = {
@@ -140,15 +142,15 @@ class Planner {
       unfinished: null,
     };
     const sources = this.#comparison.members
-      .filter(({ match }) => match === undefined || !refilled.includes(match))
+      .filter(({ match }) => match === undefined || !restored.includes(match))
       .map(({ store }) => store);
-    const canCancel = refilled.length === 0 && layout?.unfinished !== "restore";
+    const canCancel = restored.length === 0 && layout?.unfinished !== "restore";
     const hasMove = work === "move" || hasMisplaced || this.#comparison.changesRoutes;
     return [
       ...begin,
       ...this.#write(members, settled(first)),
       // A copy that differs must not pass for the part before the restore is marked.
-      ...refilled.flatMap((match) => this.#release(match)),
+      ...restored.flatMap((match) => this.#release(match)),
       ...(hasMove ? [{ do: "move", sources } as const] : []),
       ...(work === "restore" ? [{ do: "restore", canCancel } as const] : []),
       ...this.#write(members, last),
@@ -164,7 +166,7 @@ class Planner {
     const former = new Set([
       ...(layout?.formerAddresses ?? []),
       ...(dropped?.map(({ address }) => address) ?? []),
-      ...this.#bystanders.map(({ store }) => store.address),
+      ...this.#nonParts.map(({ store }) => store.address),
     ]);
     for (const { store } of file.routes) former.delete(store);
     const stamps = members.map(({ match, membership }) =>
@@ -256,7 +258,7 @@ class Planner {
     return others.length > 0 && this.#options.forgotten.includes(store.address);
   }
 
-  #posesAsPart({ membership }: Member): boolean {
+  #isRecordedAsPart({ membership }: Member): boolean {
     return isOfPart(membership) || lists(this.#comparison.layout, membership?.part);
   }
 }

@@ -1,19 +1,55 @@
-/** Finds every reason for which a writer is refused. */
+/** Finds every reason for which a writer is refused. The rules are those of docs/mix-rules.md. */
 
 import { isDeepStrictEqual } from "node:util";
 import { referenceKey, type ResourceRef } from "@engenho/sdk";
-import type { Comparison, Match, Member } from "./compare.ts";
+import type { Comparison, Fault, Match, Member } from "./compare.ts";
 import type { MixFile } from "./facts.ts";
 import { expendableKinds, type Layout, lists, routeOf, unknownPart } from "./layout.ts";
 
-/** Why a store that is not a recorded part cannot simply become one. */
-type Unfit = "taken" | "twin" | "former" | "unknown";
+/** Why a store of the file cannot become a part. */
+type JoinProblem =
+  /** It is a part of another mix, which would lose it (rule 7). */
+  | "taken"
+  /** The file names a part twice: this is a second address of it, or a current copy (rule 3). */
+  | "twin"
+  /**
+   * It has belonged to this mix, which has gone on without it, so it could bring back deleted
+   * resources (rule 2).
+   */
+  | "former"
+  /**
+   * The mix has never had it, and it holds resources that the routes send elsewhere. A move could
+   * empty another program's store (rule 7).
+   */
+  | "unknown";
+
+/** What is wrong with the mix as a whole. */
+type MixProblem =
+  /** The file is an earlier version, and would take a shared mix's routes back (rule 4). */
+  | "outdated"
+  /** The routes were changed, or all records lost, after this process opened the mix (rule 5). */
+  | "rerouted"
+  /**
+   * Resources are in a store that their route does not name, and the file allows no move with
+   * `misplaced: move` or `retired` (rule 8).
+   */
+  | "misplaced"
+  /** A move is due and allowed, but this caller, such as a reader, may not make it (rule 1). */
+  | "unmoved"
+  /** A restore is running or was interrupted, so the parts may not match each other (rule 2). */
+  | "restoring";
 
 export type Problem =
-  | { readonly code: NonNullable<Match["fault"]>; readonly match: Match }
-  | { readonly code: Unfit | "shared"; readonly member: Member }
+  | { readonly code: Fault; readonly match: Match }
+  | { readonly code: JoinProblem; readonly member: Member }
+  /** A part also belongs to another mix, whose data this move or restore would change (rule 7). */
+  | { readonly code: "shared"; readonly member: Member }
+  /**
+   * A store holds leftovers of resources that the mix reads from another part. A move would revive
+   * them, or overwrite the current ones, so only deleting them helps (rule 8).
+   */
   | { readonly code: "stale"; readonly member: Member; readonly refs: readonly ResourceRef[] }
-  | { readonly code: "outdated" | "rerouted" | "misplaced" | "unmoved" | "restoring" };
+  | { readonly code: MixProblem };
 
 /** The argument of `engenho forget` that accepts a problem, if there is one. */
 export function argumentFor(problem: Problem): string | undefined {
@@ -31,24 +67,24 @@ export function noteOf({ digest }: MixFile): string {
 export function findProblems(comparison: Comparison, isRestore: boolean): readonly Problem[] {
   const { layout, matches, members, hasMisplaced } = comparison;
   const problems: Problem[] = isOutdated(comparison) ? [{ code: "outdated" }] : [];
-  const refilled = isRestore ? matches.filter((match) => canRefill(comparison, match)) : [];
+  const restored = isRestore ? matches.filter((match) => canRestore(comparison, match)) : [];
   for (const match of matches)
-    if (match.fault && !refilled.includes(match)) problems.push({ code: match.fault, match });
-  let hasUnasked = false;
+    if (match.fault && !restored.includes(match)) problems.push({ code: match.fault, match });
+  let hasForbiddenMove = false;
   for (const member of members) {
-    const isRefilled = member.match !== undefined && refilled.includes(member.match);
-    const stale = new Set(isRefilled ? [] : staleResources(comparison, member, isRestore));
+    const isRestored = member.match !== undefined && restored.includes(member.match);
+    const stale = new Set(isRestored ? [] : staleResources(comparison, member, isRestore));
     // The other problems are those that remain once the stale resources have been deleted.
     const holds = member.store.holds.filter((ref) => !stale.has(ref));
-    const unfit = layout && unfitness(comparison, member, holds, layout);
-    if (unfit !== undefined) problems.push({ code: unfit, member });
+    const joinProblem = layout && joinProblemOf(comparison, member, holds, layout);
+    if (joinProblem !== undefined) problems.push({ code: joinProblem, member });
     else if (member.others.length > 0 && (hasMisplaced || isRestore))
       problems.push({ code: "shared", member });
     if (stale.size > 0) problems.push({ code: "stale", member, refs: [...stale] });
-    hasUnasked ||= !isRefilled && needsConsent(comparison, member, holds);
+    hasForbiddenMove ||= !isRestored && needsForbiddenMove(comparison, member, holds);
   }
   if (layout?.unfinished === "restore" && !isRestore) problems.push({ code: "restoring" });
-  if (hasUnasked) problems.push({ code: "misplaced" });
+  if (hasForbiddenMove) problems.push({ code: "misplaced" });
   return problems;
 }
 
@@ -56,22 +92,25 @@ export function findProblems(comparison: Comparison, isRestore: boolean): readon
 function isOutdated(comparison: Comparison): boolean {
   const { file, layout, members, routes, changesRoutes, isShared } = comparison;
   if (!layout || !changesRoutes || !isShared || layout.writer === file.writer) return false;
-  const nameless = (some: Layout["routes"]): Layout["routes"] =>
+  const withoutFormerIds = (some: Layout["routes"]): Layout["routes"] =>
     some.map((one) =>
       one.part === null || lists(layout, one.part) ? one : { ...one, part: unknownPart },
     );
-  const isFiles = (some: Layout["routes"]): boolean =>
-    isDeepStrictEqual(nameless(some), nameless(routes));
+  const equalsRoutesOfFile = (some: Layout["routes"]): boolean =>
+    isDeepStrictEqual(withoutFormerIds(some), withoutFormerIds(routes));
   // Version 1 kept the route of a forgotten part until the next start.
-  if (isFiles(layout.routes)) return false;
+  if (equalsRoutesOfFile(layout.routes)) return false;
   return (
     members.some(({ store }) => store.notes.includes(noteOf(file))) ||
-    layout.earlierRoutes.some(isFiles)
+    layout.earlierRoutes.some(equalsRoutesOfFile)
   );
 }
 
-/** A restore through a second cluster file must not replace a part of the first. */
-function canRefill({ file, layout }: Comparison, match: Match): boolean {
+/**
+ * Whether a restore may replace a part that has a fault. One through a second cluster file must not
+ * replace a part of the first.
+ */
+function canRestore({ file, layout }: Comparison, match: Match): boolean {
   const { store, fault, isInPlace, original } = match;
   if (fault === undefined || original === "locked") return false;
   // A restore does not write to a retired store, so its content would stay behind.
@@ -79,12 +118,12 @@ function canRefill({ file, layout }: Comparison, match: Match): boolean {
   return isInPlace || fault === "copy" || layout?.writer === file.writer;
 }
 
-function unfitness(
+function joinProblemOf(
   { file }: Comparison,
   member: Member,
   holds: readonly ResourceRef[],
   layout: Layout,
-): Unfit | undefined {
+): JoinProblem | undefined {
   const { store, role, match, membership, others } = member;
   if (others.length > 0 && (match === undefined || match.fault === "missing")) return "taken";
   if (match !== undefined || store.keeps === "nothing") return undefined;
@@ -106,14 +145,14 @@ function staleResources(
   const isLost = (match: Match | undefined): boolean =>
     match?.fault === "old" || match?.fault === "missing";
   const sound = matches.filter((match) => !isLost(match));
-  const hasOtherHome = (ref: ResourceRef): boolean =>
+  const isReadFromOtherPart = (ref: ResourceRef): boolean =>
     sound.some((one) => one !== member.match && one.part.id === routeOf(layout.routes, ref)?.part);
   if (!isLost(member.match)) {
     // Between parts that are marked for a move or restore, the copy in the source wins.
     const isMarked = member.match !== undefined && (isRestore || layout.unfinished !== null);
     if (isMarked || conflicts.size === 0) return [];
     return member.store.holds.filter(
-      (ref) => conflicts.has(referenceKey(ref)) && hasOtherHome(ref),
+      (ref) => conflicts.has(referenceKey(ref)) && isReadFromOtherPart(ref),
     );
   }
   // An old copy may also hold what has been deleted since.
@@ -121,7 +160,7 @@ function staleResources(
   const soundGroups = new Set(sound.flatMap(({ store }) => store?.holds.map(groupOf) ?? []));
   return member.store.holds.filter(
     (ref) =>
-      hasOtherHome(ref) ||
+      isReadFromOtherPart(ref) ||
       // During a move, the record does not say which part a resource has come from.
       (layout.unfinished !== null &&
         (soundGroups.has(groupOf(ref)) || isRoutedAway(file, member, ref))),
@@ -129,7 +168,7 @@ function staleResources(
 }
 
 /** Whether resources have to leave the store, although neither the file nor the records say so. */
-function needsConsent(
+function needsForbiddenMove(
   { file, layout, changesRoutes }: Comparison,
   member: Member,
   holds: readonly ResourceRef[],
