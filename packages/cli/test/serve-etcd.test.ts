@@ -38,7 +38,8 @@ describe("serve --protocol etcd", () => {
   });
 
   test.for([
-    [[...asEtcd, "--host", "127.0.0.2"], "add tls-cert, tls-key and client-ca"],
+    [[...asEtcd, "--host", "127.0.0.2"], "add --tls-cert, --tls-key and --client-ca"],
+    [["--port", "0", "--host", "127.0.0.2"], "add --secure, or --tls-cert"],
     [[...asEtcd, "--tls-cert", "a", "--tls-key", "b"], "must be given together"],
     [[...asEtcd, "--secure"], "--secure cannot be used with --protocol etcd"],
     [[...asEtcd, "--event-ttl", "1h"], "--event-ttl cannot be used with --protocol etcd"],

@@ -17,7 +17,7 @@ import { visible } from "../terminal/visible.ts";
 export const forget: Command = {
   name: "forget",
   usage: "cluster.yaml [PART...]",
-  help: "let a mix that is refused go on, and accept the loss that its error names",
+  help: "accept the loss that an error names, so that a mix opens again",
   options: {
     restore: { type: "boolean", help: "accept what an unfinished restore has left" },
     routes: { type: "boolean", help: "go back to this file's routes, which another has replaced" },

@@ -37,6 +37,7 @@ import {
   KubeconfigFiles,
 } from "../server/kubeconfig-file.ts";
 import {
+  type Dashes,
   faceOptionsOf,
   type Listener,
   listenerKeys,
@@ -140,8 +141,8 @@ async function addressService(
     ...Object.fromEntries(listenerSwitches.map((key) => [key, options[key] === true])),
   };
   const etcd = etcdSettingsOf(options);
-  const listenAsEtcd = etcd && (await prepareEtcdFace(etcd));
-  const faceOptions = etcd ? undefined : await checkedFaceOptions(listener);
+  const listenAsEtcd = etcd && (await prepareEtcdFace(etcd, "--"));
+  const faceOptions = etcd ? undefined : await checkedFaceOptions(listener, "--");
   const manifests = await readFileOptions(options, terminal);
   if (manifests.length === 0) await checkForPlainManifests(address, terminal);
   return {
@@ -156,10 +157,10 @@ async function addressService(
   };
 }
 
-async function checkedFaceOptions(listener: Listener): Promise<KubeFaceOptions> {
+async function checkedFaceOptions(listener: Listener, dashes: Dashes): Promise<KubeFaceOptions> {
   if (listener.kubeconfig === "") throw new UsageError("kubeconfig must name a file");
   if (listener.kubeconfig !== undefined) await checkKubeconfigPath(listener.kubeconfig);
-  return faceOptionsOf(listener);
+  return faceOptionsOf(listener, dashes);
 }
 
 /**
@@ -184,9 +185,9 @@ async function checkForPlainManifests(address: string, terminal: Terminal): Prom
 async function faceService(plan: FacePlan, terminal: Terminal): Promise<Service> {
   const { declaration, listener, etcd } = plan;
   const name = `${declaration.name} (${etcd ? "etcd" : declaration.kind.protocol})`;
-  const listenAsEtcd = etcd && (await at(etcd.place, () => prepareEtcdFace(etcd.value)));
+  const listenAsEtcd = etcd && (await at(etcd.place, () => prepareEtcdFace(etcd.value, "")));
   const faceOptions =
-    listener && (await at(listener.place, () => checkedFaceOptions(listener.value)));
+    listener && (await at(listener.place, () => checkedFaceOptions(listener.value, "")));
   const manifests = await readFaceManifests(plan);
   return {
     name,

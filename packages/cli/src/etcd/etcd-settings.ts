@@ -4,6 +4,7 @@ import type { EtcdFaceOptions } from "@engenho/etcd-face";
 import { isServerUrl, isWildcardHost } from "@engenho/sdk/internal";
 import { type Command, type Options, textOption, UsageError } from "../command.ts";
 import {
+  type Dashes,
   isPort,
   listenerKeys,
   listenerSwitches,
@@ -118,16 +119,19 @@ export function etcdSettingsOf(options: Options): EtcdSettings | undefined {
 }
 
 /** Reads and checks the files that the settings name. */
-export async function etcdFaceOptionsOf(settings: EtcdSettings): Promise<EtcdFaceOptions> {
+export async function etcdFaceOptionsOf(
+  settings: EtcdSettings,
+  dashes: Dashes,
+): Promise<EtcdFaceOptions> {
   const { port = `${defaultEtcdPort}`, host, "etcd-prefix": prefix } = settings;
   if (!isPort(port)) throw new UsageError("--port must be a number from 0 to 65535");
   const metricsPort = settings["metrics-port"];
   if (metricsPort !== undefined && (!isPort(metricsPort) || Number(metricsPort) === 0))
-    throw new UsageError("metrics-port must be a number from 1 to 65535");
-  const tls = await tlsOf(settings);
+    throw new UsageError(`${dashes}metrics-port must be a number from 1 to 65535`);
+  const tls = await tlsOf(settings, dashes);
   if (tls === undefined && host !== undefined && !loopbackHosts.includes(host)) {
     throw new UsageError(
-      `host ${host} is not a loopback address, so it requires TLS: add tls-cert, tls-key and client-ca`,
+      `${dashes}host ${host} is not a loopback address, so it requires TLS: add ${dashes}tls-cert, ${dashes}tls-key and ${dashes}client-ca`,
     );
   }
   const { standby = false, "advertise-url": advertiseUrl, "max-bytes": size } = settings;
@@ -135,16 +139,18 @@ export async function etcdFaceOptionsOf(settings: EtcdSettings): Promise<EtcdFac
   const scheme = tls === undefined ? "http" : "https";
   if (advertiseUrl !== undefined && !isServerUrl(advertiseUrl, scheme))
     throw new UsageError(
-      `advertise-url must be ${scheme}://HOST:PORT, with a host that is no wildcard`,
+      `${dashes}advertise-url must be ${scheme}://HOST:PORT, with a host that is no wildcard`,
     );
   if (standby && advertiseUrl === undefined && host !== undefined && isWildcardHost(host))
-    throw new UsageError(`other faces cannot reach a standby at ${host}: add advertise-url`);
+    throw new UsageError(
+      `other faces cannot reach a standby at ${host}: add ${dashes}advertise-url`,
+    );
   return {
     standby,
     ...(advertiseUrl !== undefined && { advertiseUrl }),
-    ...(size !== undefined && { maxBytes: bytesOf("max-bytes", size) }),
+    ...(size !== undefined && { maxBytes: bytesOf(`${dashes}max-bytes`, size) }),
     ...(historySize !== undefined && {
-      maxHistoryBytes: bytesOf("max-history-bytes", historySize),
+      maxHistoryBytes: bytesOf(`${dashes}max-history-bytes`, historySize),
     }),
     port: Number(port),
     ...(metricsPort !== undefined && { metricsPort: Number(metricsPort) }),
@@ -163,11 +169,16 @@ function bytesOf(setting: string, size: string): number {
 }
 
 /** Reads and checks the certificates. Resolves to undefined if the settings name none. */
-export async function tlsOf(settings: EtcdSettings): Promise<EtcdFaceOptions["tls"]> {
+export async function tlsOf(
+  settings: EtcdSettings,
+  dashes: Dashes = "",
+): Promise<EtcdFaceOptions["tls"]> {
   const { "tls-cert": certFile, "tls-key": keyFile, "client-ca": caFile } = settings;
   if ((certFile ?? keyFile ?? caFile) === undefined) return undefined;
   if (!certFile || !keyFile || !caFile)
-    throw new UsageError("tls-cert, tls-key and client-ca must be given together");
+    throw new UsageError(
+      `${dashes}tls-cert, ${dashes}tls-key and ${dashes}client-ca must be given together`,
+    );
   const { cert, key } = await readTls(certFile, keyFile);
   return { cert, key, clientCa: await readCertificate("client-ca", caFile) };
 }

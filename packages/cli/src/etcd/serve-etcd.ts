@@ -4,6 +4,7 @@ import type { EtcdFace, EtcdFaceOptions } from "@engenho/etcd-face";
 import type { StoreBackend } from "@engenho/sdk";
 import type { Terminal } from "../command.ts";
 import { shellWord } from "../terminal/shell-word.ts";
+import type { Dashes } from "../server/listener.ts";
 import { type EtcdSettings, etcdFaceOptionsOf } from "./etcd-settings.ts";
 import { limitYoungGeneration } from "./limit-young-generation.ts";
 import { withRenewals } from "./with-renewals.ts";
@@ -16,8 +17,8 @@ type Listen = (
 /**
  * Checks the settings, so that a mistake opens no store. Returns the function that starts the face.
  */
-export async function prepareEtcdFace(settings: EtcdSettings): Promise<Listen> {
-  const options = await etcdFaceOptionsOf(settings);
+export async function prepareEtcdFace(settings: EtcdSettings, dashes: Dashes): Promise<Listen> {
+  const options = await etcdFaceOptionsOf(settings, dashes);
   limitYoungGeneration();
   // Other commands should not pay for loading HTTP/2.
   const { createEtcdFace } = await import("@engenho/etcd-face");

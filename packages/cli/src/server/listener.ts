@@ -38,16 +38,19 @@ export function isPort(text: string): boolean {
   return /^\d+$/.test(text) && Number(text) <= 65_535;
 }
 
+/** What precedes a setting's name in a message: it is a flag, or a key of a cluster file. */
+export type Dashes = "--" | "";
+
 /**
  * Reads and checks the files that the settings name. `secure` generates the certificate and token
  * if no files are named.
  */
-export async function faceOptionsOf(listener: Listener): Promise<KubeFaceOptions> {
+export async function faceOptionsOf(listener: Listener, dashes: Dashes): Promise<KubeFaceOptions> {
   const { port = `${defaultPort}`, host, secure = false } = listener;
   const { "tls-cert": certFile, "tls-key": keyFile, "token-file": tokenFile } = listener;
   if (!isPort(port)) throw new UsageError("--port must be a number from 0 to 65535");
   if ((certFile === undefined) !== (keyFile === undefined))
-    throw new UsageError("tls-cert and tls-key must be given together");
+    throw new UsageError(`${dashes}tls-cert and ${dashes}tls-key must be given together`);
   const eventTtlMs = eventTtlOf(listener["event-ttl"]);
 
   let tls = certFile && keyFile ? await readTls(certFile, keyFile) : undefined;
@@ -57,11 +60,13 @@ export async function faceOptionsOf(listener: Listener): Promise<KubeFaceOptions
     token ??= randomBytes(32).toString("base64url");
   }
   if (token !== undefined && tls === undefined)
-    throw new UsageError("token-file requires TLS: add secure, or tls-cert and tls-key");
-  if (host !== undefined && !loopbackHosts.includes(host) && token === undefined) {
-    const fix = "add secure, or tls-cert, tls-key and token-file";
     throw new UsageError(
-      `host ${host} is not a loopback address, so it requires TLS and a token: ${fix}`,
+      `${dashes}token-file requires TLS: add ${dashes}secure, or ${dashes}tls-cert and ${dashes}tls-key`,
+    );
+  if (host !== undefined && !loopbackHosts.includes(host) && token === undefined) {
+    const fix = `add ${dashes}secure, or ${dashes}tls-cert, ${dashes}tls-key and ${dashes}token-file`;
+    throw new UsageError(
+      `${dashes}host ${host} is not a loopback address, so it requires TLS and a token: ${fix}`,
     );
   }
   return {
