@@ -21,7 +21,8 @@ export function documents(repository: string): string[] {
 /** The group of each page in the manual's index, by its absolute path, in the index's order. */
 export function documentGroups(repository: string): ReadonlyMap<string, string> {
   const index = join(repository, "docs/README.md");
-  const [, ...sections] = readFileSync(index, "utf8").split("\n## ");
+  // The pages before the first heading are for every reader.
+  const sections = `Start\n${readFileSync(index, "utf8")}`.split("\n## ");
   const groups = new Map([[index, "Start"]]);
   for (const section of sections) {
     const title = section.slice(0, section.indexOf("\n"));
