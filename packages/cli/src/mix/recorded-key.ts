@@ -2,20 +2,18 @@
 
 import { redactAddress } from "@engenho/sdk";
 
-const secretWord = /(?<!by)pass|pwd|secret|token|auth|cred|sig/i;
+/** These parameters select a store, although an address masks them. */
+const selector =
+  /(?<![\w.-])(?:key(?:[_-]?(?:space|prefix))?|(?:root|partition|shard|store)[_-]?key)=/gi;
 
-/** Other names with `key` in them, such as `keyspace` and `rootKey`, select a store. */
-const secretKey =
-  /(?:access|account|admin|api|app|client|encryption|license|master|private|service|shared|ssl|subscription|tls)[_.-]?key/i;
+/** Splits the word `key`, so that the name no longer suggests a secret. */
+const disguise = "-.-.-";
 
 /**
- * Returns the key as it is, because masking `key=shop` would make two stores one. A plugin promises
- * that its key has no secret, but some return the whole address. So a key with a login, or with a
- * parameter that is named as a credential, is masked like an address.
+ * A plugin promises that its key has no secret, but some return the whole address. So a key is
+ * masked like an address, except for the selectors: masking `key=shop` would make two stores one.
  */
 export function recordedKey(key: string): string {
-  const withOnlyCredentials = key.replaceAll(/[\w.-]+/g, (word) =>
-    secretWord.test(word) || secretKey.test(word) ? word : word.replaceAll(/key/gi, "name"),
-  );
-  return redactAddress(withOnlyCredentials) === withOnlyCredentials ? key : redactAddress(key);
+  const disguised = key.replaceAll(selector, (name) => name.replace(/k/i, `$&${disguise}`));
+  return disguised === key ? redactAddress(key) : redactAddress(disguised).replaceAll(disguise, "");
 }

@@ -1,6 +1,6 @@
 /** Says why a mix is refused, how to undo the mistake, and what going on would lose. */
 
-import { BackendError, formatReference, type ResourceRef } from "@engenho/sdk";
+import { BackendError, formatReference, redactAddress, type ResourceRef } from "@engenho/sdk";
 import { shellWord } from "../terminal/shell-word.ts";
 import type { Parts } from "./parts.ts";
 import type { Match, Member } from "./rules/compare.ts";
@@ -47,7 +47,7 @@ export function describeSharing({ store, others }: Member): string {
 
 /** Where the part was recorded. In a copied project, both have the same relative address. */
 export function originalOf({ part, store }: Match): string {
-  return store?.address === part.address ? (part.keys.at(-1) ?? "") : part.address;
+  return store?.address === part.address ? redactAddress(part.keys.at(-1) ?? "") : part.address;
 }
 
 /** What `engenho forget` gives up for a problem. */
@@ -142,7 +142,7 @@ function describeMissing(parts: Parts, { part, store }: Match): string {
   const failure = absence?.code === "internal" ? ` (${absence.reason})` : "";
   const elsewhere = hasKey(part.keys, store.key)
     ? ""
-    : `, or use other stores if another cluster file has it at ${part.keys.at(-1)}`;
+    : `, or use other stores if another cluster file has it at ${redactAddress(part.keys.at(-1) ?? "")}`;
   return `the part ${store.address} is missing, emptied or replaced${failure}: mount its disk or bring back its data${elsewhere}`;
 }
 

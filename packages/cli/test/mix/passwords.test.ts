@@ -59,6 +59,7 @@ test.for([
   "db:host=h password = Hunter22 dbname=",
   "db:h,password=Hunter22,db=",
   "db:secret=Hunter22 dbname=",
+  "db:primaryKey=Hunter22 dbname=",
   "db:apiKey=Hunter22 dbname=",
   "db://h?AccountKey=Hunter22&db=",
 ])("the password of %s is neither printed nor recorded", async (prefix) => {
