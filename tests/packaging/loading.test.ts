@@ -129,6 +129,7 @@ test.each([
   ["dist/plugin.js", { outDir: "dist", paths: { client: ["./client.d.ts"] } }],
   ["dist/plugin.js", { outDir: "dist", baseUrl: "./sources" }],
   ["dist/plugin.js", { noEmit: true, paths: { client: ["./sources/client.ts"] } }],
+  ["dist/plugin.js", { baseUrl: "./sources", paths: { fs: ["../client.d.ts"] } }],
   ["src/plugin.ts", { paths: { client: ["./client.d.ts"] } }],
 ])("%s imports the installed package despite %j", async (file, options) => {
   const directory = await write({
@@ -146,13 +147,22 @@ test.each([
 test.each([
   ["an ES module", "plugin.ts", process.execPath, {}],
   ["CommonJS", "plugin.ts", process.execPath, { "pkg/package.json": "{}" }],
-  ["JavaScript", "plugin.js", process.execPath, {}],
+  [
+    "JavaScript",
+    "plugin.js",
+    process.execPath,
+    { "pkg/base.json": `{ "include": ["\${configDir}/src"] }` },
+  ],
   ["the oldest Node", "plugin.ts", oldestNode, {}],
 ])("an alias for a package's types spares the other settings: %s", async (_, file, node, files) => {
   const aliases = { "@/*": ["./src/*"], client: ["./client.d.ts"] };
   const directory = await write({
+    "pkg/base.json": "{}",
     ...files,
-    "pkg/tsconfig.json": tsconfig({ paths: aliases, ...decorators }),
+    "pkg/tsconfig.json": JSON.stringify({
+      extends: "./base.json",
+      compilerOptions: { paths: aliases, ...decorators },
+    }),
     "pkg/client.d.ts": "export declare class Client {}",
     "pkg/node_modules/client/index.js": "exports.Client = class {};",
     "pkg/src/lib.ts": `import { Client } from "client"; new Client();${decorated}`,
