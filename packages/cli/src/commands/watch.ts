@@ -4,7 +4,8 @@ import { BackendError } from "@engenho/sdk";
 import { connect } from "../kinds/client.ts";
 import { addressOf, type Command, storeOption, textOption, UsageError } from "../command.ts";
 import { type KindEvent, nameOf } from "../kinds/kind.ts";
-import { queryOptions, type Selected, selectObjects } from "../kinds/select-objects.ts";
+import { selectForReading } from "../kinds/select-for-reading.ts";
+import { queryOptions, type Selected } from "../kinds/select-objects.ts";
 import { alignedRow, type Table, tableCells } from "../terminal/table-text.ts";
 import { visible } from "../terminal/visible.ts";
 
@@ -26,7 +27,7 @@ export const watch: Command = {
   async run(values, options, terminal) {
     const address = addressOf(options, terminal);
     await using client = await connect(terminal, address, "read");
-    const [selected, ...others] = selectObjects(values, options, await client.kinds());
+    const [selected, ...others] = await selectForReading(values, options, client, terminal);
     if (selected === undefined || others.length > 0)
       throw new UsageError("expected one kind and at most one name");
     if (!client.seesExternalWrites) {
