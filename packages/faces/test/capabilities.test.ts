@@ -1,6 +1,7 @@
 /** The capabilities that a mix derives from its parts, and the combinations that it rejects. */
 
 import { type StoreBackend, wrapBackend } from "@engenho/sdk";
+import { convertDiagnostics } from "@engenho/sdk/internal";
 import { expect, test } from "vitest";
 import { mix } from "../src/index.ts";
 import { failureOf, manifest, memory, scheduler } from "./support.ts";
@@ -11,6 +12,26 @@ async function cluster(name: string): Promise<StoreBackend> {
   const capabilities = { ...store.capabilities, externalWrites: true, sharing: "shared" } as const;
   return wrapBackend(store, { capabilities });
 }
+
+test("a field of a part that is not JSON costs only itself, and its warning names the part", async () => {
+  const inner = await memory("odd");
+  const odd = wrapBackend(inner, {
+    diagnostics: () => ({
+      ...inner.diagnostics(),
+      position: 5n,
+      stop: () => {},
+      get size(): never {
+        throw new Error("not connected");
+      },
+    }),
+  });
+  const routes = [{ kinds: ["Job"], backend: odd }];
+  await using store = await mix({ routes, otherwise: await memory("rest") });
+  expect(convertDiagnostics(store.diagnostics()).json).toMatchObject({
+    parts: expect.arrayContaining([expect.objectContaining({ backend: "odd", position: "5" })]),
+    warnings: [expect.stringMatching(/^odd: .*"size"/), expect.stringMatching(/^odd: .*"stop"/)],
+  });
+});
 
 test("a mix declares the capabilities of its weakest part", async () => {
   const strong = await memory("strong", { durability: "process", sharing: "exclusive" });

@@ -3,7 +3,7 @@
 import { setMaxListeners } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
 import { BackendError, type Diagnostics, type StoreBackend, wrapBackend } from "@engenho/sdk";
-import { mixRecordKind, SharedCall } from "@engenho/sdk/internal";
+import { mixRecordKind, readableFields, SharedCall } from "@engenho/sdk/internal";
 import { diagnosticLines } from "../stores/store-reader.ts";
 import { type Part, readRecords, type Seen, seenNow } from "./part.ts";
 import { Sequence } from "./sequence.ts";
@@ -202,7 +202,7 @@ export class Fence {
   }
 
   #diagnosticsOf(inner: StoreBackend): Diagnostics {
-    const diagnostics = inner.diagnostics();
+    const diagnostics = readableFields(inner.diagnostics());
     const { state, reason } = this.#standing;
     return {
       ...diagnostics,

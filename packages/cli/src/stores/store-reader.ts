@@ -10,6 +10,7 @@ import {
   type ResourceRef,
   type StoreBackend,
 } from "@engenho/sdk";
+import { convertDiagnostics, linesOfField } from "@engenho/sdk/internal";
 
 export type Readiness = Pick<LiveState, "ready" | "reason">;
 
@@ -41,8 +42,8 @@ export function diagnosticLines(
   diagnostics: Diagnostics,
   field: "problems" | "routeProblems" | "skippedKinds" | "unreadable" | "warnings",
 ): readonly string[] {
-  const lines = diagnostics[field];
-  return Array.isArray(lines) ? lines.map(String) : [];
+  const lines = linesOfField(diagnostics, field);
+  return field === "warnings" ? [...lines, ...convertDiagnostics(diagnostics).leftOut] : lines;
 }
 
 /** Says why a mix has no snapshots, or returns undefined for every other store. */

@@ -4,6 +4,7 @@
  */
 
 import { BackendError, type StoreBackend } from "@engenho/sdk";
+import { convertDiagnostics } from "@engenho/sdk/internal";
 import type { Page, PageRequest } from "./listener.ts";
 
 const snapshotPath = "/engenho/v1/snapshot";
@@ -40,7 +41,7 @@ async function answer(
     name: store.name,
     protocol: "etcd",
     capabilities: store.capabilities,
-    diagnostics: store.diagnostics(),
+    diagnostics: convertDiagnostics(store.diagnostics()).json,
     hasLive: false,
   });
 }
@@ -50,9 +51,5 @@ function errorPage(status: number, { code, reason }: BackendError): Page {
 }
 
 function jsonPage(code: number, content: object): Page {
-  // A backend may put a position into its diagnostics.
-  const body = JSON.stringify(content, (_, value: unknown) =>
-    typeof value === "bigint" ? `${value}` : value,
-  );
-  return { code, contentType: "application/json", body };
+  return { code, contentType: "application/json", body: JSON.stringify(content) };
 }

@@ -1,6 +1,7 @@
 /** Combines the diagnostics of a mix's parts. */
 
 import type { Diagnostics, StoreBackend } from "@engenho/sdk";
+import { linesOfField, readableFields } from "@engenho/sdk/internal";
 
 interface MixState {
   readonly backend: string;
@@ -17,7 +18,7 @@ export function joinDiagnostics(
   { backend, state, lastError, subscribers, routeProblems }: MixState,
 ): Diagnostics {
   const parts = backends.map((part): Diagnostics => ({
-    ...part.diagnostics(),
+    ...readableFields(part.diagnostics()),
     backend: part.name,
   }));
   const damaged = parts.flatMap((part) =>
@@ -25,7 +26,7 @@ export function joinDiagnostics(
   );
   // `failed` means that no operation works, which is not true while one part is healthy.
   const hasFailed = parts.every((part) => part.state === "failed");
-  const skippedKinds = new Set(parts.flatMap((part) => part["skippedKinds"] ?? []));
+  const skippedKinds = new Set(parts.flatMap((part) => linesOfField(part, "skippedKinds")));
   return {
     contract: 1,
     backend,
@@ -48,9 +49,8 @@ export function joinDiagnostics(
 
 /** Concatenates an optional list of messages. The field is left out if no part has any. */
 function joinLines(parts: readonly Diagnostics[], field: string): Record<string, unknown> {
-  const lines = parts.flatMap((part) => {
-    const value = part[field];
-    return Array.isArray(value) ? value.map((line) => `${part.backend}: ${String(line)}`) : [];
-  });
+  const lines = parts.flatMap((part) =>
+    linesOfField(part, field).map((line) => `${part.backend}: ${line}`),
+  );
   return lines.length === 0 ? {} : { [field]: lines };
 }

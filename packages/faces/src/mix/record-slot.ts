@@ -12,7 +12,7 @@ import {
   wrapBackend,
   type WriteOptions,
 } from "@engenho/sdk";
-import { cachedRevision, mixRecordKind } from "@engenho/sdk/internal";
+import { cachedRevision, mixRecordKind, readableFields } from "@engenho/sdk/internal";
 
 const ref = { kind: mixRecordKind, name: "mix" };
 const neededVerbs = ["apply", "list", "delete"] as const;
@@ -103,7 +103,7 @@ export class RecordSlot {
       name,
       resourceCount,
       diagnostics: () => {
-        const diagnostics = part.diagnostics();
+        const diagnostics = readableFields(part.diagnostics());
         return { ...diagnostics, counts: { ...diagnostics.counts, resources: resourceCount() } };
       },
       kinds:

@@ -4,6 +4,7 @@
  */
 
 import type { StoreBackend } from "@engenho/sdk";
+import { convertDiagnostics } from "@engenho/sdk/internal";
 import type { JsonObject } from "../values/json.ts";
 import { badRequest, notAllowed, unknownPath } from "./api-error.ts";
 import { type ApiRequest, type ApiResponse, jsonResponse } from "./exchange.ts";
@@ -22,7 +23,7 @@ export async function handleStoreRoute(
       const report: unknown = {
         name: backend.name,
         capabilities: backend.capabilities,
-        diagnostics: backend.diagnostics(),
+        diagnostics: convertDiagnostics(backend.diagnostics()).json,
         hasLive: backend.live !== undefined,
       };
       return jsonResponse(200, report as JsonObject);

@@ -7,6 +7,7 @@ import {
   type Revision,
   type StoreBackend,
 } from "@engenho/sdk";
+import { convertDiagnostics } from "@engenho/sdk/internal";
 import {
   assert,
   assertComplete,
@@ -221,13 +222,7 @@ async function messagesKeepSecrets(context: Context): Promise<void> {
   const last = fixturesOf(backend).manifest({ name: "last", value: secret });
   await attempt("an apply on a failed system", backend.apply(format, last.body));
   assert(
-    !JSON.stringify(backend.diagnostics(), plain).includes(secret),
+    !JSON.stringify(convertDiagnostics(backend.diagnostics()).json).includes(secret),
     "diagnostics() contains a value from a manifest",
   );
-}
-
-/** A JSON replacer for a backend's own diagnostics fields, which may have any type. */
-function plain(_: string, value: unknown): unknown {
-  if (value instanceof Map || value instanceof Set) return [...value];
-  return typeof value === "bigint" ? String(value) : value;
 }

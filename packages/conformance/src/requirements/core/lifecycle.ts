@@ -1,6 +1,7 @@
 /** CORE-001 to CORE-008: opening, isolation and closing. */
 
 import { type BackendError, encodeSnapshot, type StoreBackend } from "@engenho/sdk";
+import { convertDiagnostics } from "@engenho/sdk/internal";
 import {
   assert,
   assertEqual,
@@ -23,6 +24,7 @@ import { assertVerbsReject, isRead, verbCalls } from "../../checks/verb-calls.ts
 import type { Instance } from "../../stores/check-context.ts";
 import { isQuick } from "../../stores/check-settings.ts";
 import type { Context } from "../../stores/context.ts";
+import { currentScope } from "../../stores/leaks/requirement-scope.ts";
 import { withResultTimeout } from "../../stores/timing/result-timeout.ts";
 import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
@@ -103,7 +105,7 @@ export const lifecycleRequirements: readonly Requirement[] = [
     title:
       "`diagnostics` synchronously returns the contract version, the backend's name, its state, and the numbers of resources, watches and corrupt entries.",
     why: "Health checks call `diagnostics` often. They must not wait for a slow system or disagree with the store.",
-    fix: "Return the `Diagnostics` fields from memory. The counts must equal `resourceCount` and `subscriberCount`.",
+    fix: "Return the `Diagnostics` fields from memory. The counts must equal `resourceCount` and `subscriberCount`. Servers send your own fields as JSON, so one that cannot be converted is left out, with a warning.",
     check: diagnosticsAreTrue,
   }),
 ];
@@ -152,7 +154,27 @@ async function diagnosticsAreTrue(context: Context): Promise<void> {
     lastError === null || typeof lastError === "string",
     "lastError is neither null nor a string",
   );
+  await warnOfLeftOutFields(context.backend);
   await scenario(rewriteOne(), optional(watchAll()))(context);
+}
+
+/** A field may get its value with the first write, or throw once the client is closed. */
+async function warnOfLeftOutFields(backend: StoreBackend): Promise<void> {
+  const warnings = new Set<string>();
+  const inspect = (): void => {
+    for (const line of convertDiagnostics(backend.diagnostics()).leftOut) warnings.add(line);
+  };
+  try {
+    inspect();
+    await applyNamed(backend, "diagnosed");
+    inspect();
+    await backend.close();
+    inspect();
+  } catch {
+    // These calls have requirements of their own.
+  }
+  if (warnings.size > 0)
+    currentScope()?.history?.judgements.notes.set("diagnostics", [...warnings].join("; "));
 }
 
 async function closeWaitsForWrites(context: Context): Promise<void> {

@@ -1,5 +1,6 @@
 /** Finds out whether a store works. */
 
+import { diagnosticsOfParts, linesOfField } from "../../backend/safe-diagnostics.ts";
 import { BackendError, type Diagnostics, type StoreBackend } from "../../contract/index.ts";
 
 /** A store that takes longer than this to answer counts as unavailable. */
@@ -10,11 +11,16 @@ const answers = new Set(["corrupt", "invalid_reference", "unsupported"]);
 
 /** The diagnostics of a store and, if it is a mix, of its parts. */
 function withParts(diagnostics: Diagnostics): readonly Diagnostics[] {
-  const { parts } = diagnostics;
-  return [
-    diagnostics,
-    ...(Array.isArray(parts) ? (parts as Diagnostics[]).flatMap(withParts) : []),
-  ];
+  return [diagnostics, ...diagnosticsOfParts(diagnostics).flatMap(withParts)];
+}
+
+/** A field of a change stream's status. A store without one may use `feed` for anything. */
+function feedField(diagnostics: Diagnostics, name: string): unknown {
+  try {
+    return (diagnostics["feed"] as Readonly<Record<string, unknown>> | undefined)?.[name];
+  } catch {
+    return undefined;
+  }
 }
 
 /** Why the store, or a part of a mix, works only after it is opened again. It does no I/O. */
@@ -26,30 +32,28 @@ export function failureOf(diagnostics: Diagnostics): string | undefined {
 
 /** Whether a change stream is down, which may be the start of an outage. It does no I/O. */
 export function isDisconnected(diagnostics: Diagnostics): boolean {
-  return withParts(diagnostics).some(
-    ({ feed }) => (feed as { following?: boolean } | undefined)?.following === false,
-  );
+  return withParts(diagnostics).some((part) => feedField(part, "following") === false);
 }
 
 /** What a store that still answers needs its operator to fix, such as a failing clean-up. */
-export function problemsOf({ problems }: Diagnostics): readonly string[] {
-  return Array.isArray(problems) ? problems.map(String) : [];
+export function problemsOf(diagnostics: Diagnostics): readonly string[] {
+  return linesOfField(diagnostics, "problems");
 }
 
 /** Describes the last loss of writes in the store, or in each part of a mix. */
 export function rollbacksOf(diagnostics: Diagnostics): readonly string[] {
-  return withParts(diagnostics).flatMap(({ backend, feed }) => {
-    const line = (feed as { lastRollback?: string } | undefined)?.lastRollback;
-    return line === undefined ? [] : [`${backend}: ${line}`];
+  return withParts(diagnostics).flatMap((part) => {
+    const line = feedField(part, "lastRollback");
+    return typeof line === "string" ? [`${part.backend}: ${line}`] : [];
   });
 }
 
 /** How often the store, or a part of a mix, has lost writes since it was opened. */
 export function rollbackCount(diagnostics: Diagnostics): number {
-  return withParts(diagnostics).reduce(
-    (sum, { feed }) => sum + ((feed as { rollbacks?: number } | undefined)?.rollbacks ?? 0),
-    0,
-  );
+  return withParts(diagnostics).reduce((sum, part) => {
+    const count = feedField(part, "rollbacks");
+    return typeof count === "number" ? sum + count : sum;
+  }, 0);
 }
 
 /** Reads from the store. Resolves to the reason if that fails, and never rejects. */
