@@ -16,10 +16,11 @@ export interface CacheUpdater {
   readonly canCatchUp: boolean;
   /**
    * An entry was put. Resolves to the revision that the system assigned, or else the entry's own.
+   * `before` is what the cache had when the write was sent, if the caller knows it.
    */
-  put(entry: Entry, written: Written | void): Promise<Revision>;
+  put(entry: Entry, written: Written | void, before?: Entry): Promise<Revision>;
   /** A resource was removed. */
-  removed(ref: ResourceRef, written: Written | void): Promise<void>;
+  removed(ref: ResourceRef, written: Written | void, before?: Entry): Promise<void>;
   /**
    * Everything was replaced at once, which took `writeMs`. It may also resolve in an outage that
    * lasts until readers can see the result.

@@ -33,21 +33,28 @@ export function checkPosition(position: unknown, method: string): Position {
   throw new BackendError("internal", reason);
 }
 
+/** A call of one of the driver's methods that write. */
+export interface WriteMethod {
+  readonly name: string;
+  /** Whether readers still see the resource as it was before the call. */
+  isUnseen(): boolean;
+}
+
 /** The validated positions from {@link Written}. */
 export interface WritePosition {
   readonly position: Position;
   readonly previous: Position | undefined;
   /** The driver method that returned it. */
-  readonly method: string;
+  readonly method: WriteMethod;
 }
 
 /** @throws BackendError `internal` if `position` is missing or `previous` is not lower. */
-export function checkWritePosition(written: Written | void, method: string): WritePosition {
-  const position = checkPosition(written?.position, method);
+export function checkWritePosition(written: Written | void, method: WriteMethod): WritePosition {
+  const position = checkPosition(written?.position, method.name);
   const previous = written?.previous;
-  if (previous === undefined || checkPosition(previous, method) < position)
+  if (previous === undefined || checkPosition(previous, method.name) < position)
     return { position, previous, method };
-  const reason = `driver.${method} returned previous ${previous}, which must be lower than position ${position}`;
+  const reason = `driver.${method.name} returned previous ${previous}, which must be lower than position ${position}`;
   throw new BackendError("internal", reason);
 }
 

@@ -34,7 +34,7 @@ export interface StreamIncidents {
   readonly rollbacks?: number;
   /** Describes the last such loss. */
   readonly lastRollback?: string;
-  /** Describes the last time that the stream skipped the position of a write. */
+  /** Describes the last time that the stream left out a write of this handle. */
   readonly unyielded?: string;
 }
 

@@ -7,7 +7,7 @@ import { equalBytes } from "../cache/bytes.ts";
 import { type Entry, entryOf } from "../cache/entry.ts";
 import type { ChangeStream } from "./change-stream.ts";
 import type { Position } from "../feed-event.ts";
-import { checkWritePosition, type WritePosition } from "./event-order.ts";
+import { checkWritePosition, type WriteMethod, type WritePosition } from "./event-order.ts";
 import type { CacheUpdater } from "./cache-updater.ts";
 import type { Lifecycle } from "../lifecycle.ts";
 import { ResourcePositions } from "./resource-positions.ts";
@@ -39,10 +39,11 @@ export class StreamUpdater implements CacheUpdater {
     this.#resources = new ResourcePositions(driver, feed);
   }
 
-  async put(entry: Entry, written: Written | void): Promise<Revision> {
+  async put(entry: Entry, written: Written | void, before?: Entry): Promise<Revision> {
     const { revision = entry.revision } = written ?? {};
+    const isUnseen = (): boolean => this.#state.cache.get(entry.ref)?.revision === before?.revision;
     try {
-      await this.#feed.waitForWrite(positionOf(written, "put"), () =>
+      await this.#feed.waitForWrite(positionOf(written, { name: "put", isUnseen }), () =>
         this.#state.written(entryOf(entry, revision)),
       );
     } catch (error) {
@@ -53,16 +54,21 @@ export class StreamUpdater implements CacheUpdater {
     return revision;
   }
 
-  async removed(ref: ResourceRef, written: Written | void): Promise<void> {
+  async removed(ref: ResourceRef, written: Written | void, before?: Entry): Promise<void> {
+    const isUnseen = (): boolean =>
+      before !== undefined && this.#state.cache.get(ref)?.revision === before.revision;
     try {
-      await this.#feed.waitForWrite(positionOf(written, "remove"), () => this.#state.removed(ref));
+      await this.#feed.waitForWrite(positionOf(written, { name: "remove", isUnseen }), () =>
+        this.#state.removed(ref),
+      );
     } catch (error) {
       if ((await this.#afterRollback(error, ref)) !== undefined) throw error;
     }
   }
 
   async replaced(_: readonly Entry[], written: Written | void, writeMs: number): Promise<void> {
-    await this.#feed.waitForRestore(positionOf(written, "replaceAll").position, writeMs);
+    const { position } = positionOf(written, { name: "replaceAll", isUnseen: () => false });
+    await this.#feed.waitForRestore(position, writeMs);
   }
 
   /** Nothing to do: if the restore happened, the stream will report it. */
@@ -123,7 +129,7 @@ export class StreamUpdater implements CacheUpdater {
   }
 }
 
-function positionOf(written: Written | void, method: string): WritePosition {
+function positionOf(written: Written | void, method: WriteMethod): WritePosition {
   if (!isDuringRollback(written)) return checkWritePosition(written, method);
   throw new RollbackError(
     "the system was rolled back, perhaps after this write: read the store again",

@@ -131,7 +131,7 @@ export class Writer {
             },
         send: () => this.#driver.put(entry, expected, signal),
         complete: async (written): Promise<ApplyResult> => {
-          const revision = await this.#updater.put(entry, written);
+          const revision = await this.#updater.put(entry, written, present);
           const operation = existedBefore(written, present) ? "replaced" : "created";
           return {
             ref: { ...ref },
@@ -175,7 +175,7 @@ export class Writer {
         send: () => this.#driver.remove(ref, expected, signal, removal),
         onPending: () => this.#deletes.add(ref, present),
         complete: async (written) => {
-          await this.#updater.removed(ref, written);
+          await this.#updater.removed(ref, written, present);
           if (!existedBefore(written, present) && !isDamaged) throw notFound();
         },
       };
