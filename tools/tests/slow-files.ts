@@ -85,6 +85,7 @@ const namesByFolder: Readonly<Record<string, readonly string[]>> = {
     "network-faults",
     "odd-capabilities",
     "processes",
+    "racing-opens",
     "relay",
     "report-escaping",
     "report-page",

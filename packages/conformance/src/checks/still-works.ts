@@ -6,7 +6,7 @@ import { subjectOf } from "../stores/open-stores.ts";
 import { withResultTimeout } from "../stores/timing/result-timeout.ts";
 import { assertEqual, assertResolves, rejection, violate } from "./assertions.ts";
 import { fixturesOf } from "./fixtures/fixtures.ts";
-import { isWaived } from "./lock-rules.ts";
+import { isWaived } from "./waived-rules.ts";
 import { enforcing } from "./violations.ts";
 
 /** The name of the resource that is written, or the start of that name. */

@@ -52,12 +52,17 @@ export function ruledOutBy(error: unknown): string | undefined {
   return chain.find(({ rulesOut }) => rulesOut !== undefined)?.rulesOut;
 }
 
+/** Makes an error count as the failure of a MUST if `isPromised` is true. Returns the error. */
+export function bind(error: Error, isPromised: boolean): Error {
+  return Object.assign(error, { isBinding: isPromised });
+}
+
 /** Runs assertions of a SHOULD whose failure counts as that of a MUST if `isPromised` is true. */
 export function bindingIf(isPromised: boolean, assertions: () => void): void {
   try {
     assertions();
   } catch (error) {
-    throw Object.assign(error as Error, { isBinding: isPromised });
+    throw bind(error as Error, isPromised);
   }
 }
 

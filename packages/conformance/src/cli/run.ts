@@ -1,6 +1,6 @@
 /** Runs the suite for the command: loads the subjects, shows progress and writes the reports. */
 
-import { lockRules } from "../checks/lock-rules.ts";
+import { waivableRules } from "../checks/waived-rules.ts";
 import { type Invocation, limitOptions, replayCommand } from "../report/replay-command.ts";
 import { filesOf } from "../report/report-files.ts";
 import { requirements } from "../requirements/index.ts";
@@ -122,7 +122,7 @@ function commandOptions(parsed: Arguments): Pick<Report, "commandOptions"> {
   if (knownFailures) words.push("--known-failure", Object.keys(knownFailures).join(","));
   if (knownFlaky) words.push("--known-flaky", knownFlaky.join(","));
   const unskipped = new Set(selectRequirements(requirements, { skip }).map(({ id }) => id));
-  for (const rule of lockRules) if (!unskipped.has(rule)) words.push("--skip", rule);
+  for (const rule of waivableRules) if (!unskipped.has(rule)) words.push("--skip", rule);
   return words.length === 0 ? {} : { commandOptions: words };
 }
 

@@ -141,6 +141,8 @@ export function blameStream(
   lostEvent: string,
   { profile }: Requirement,
 ): Finding {
+  // The stream of a stuck handle is silent too, but that is a consequence.
+  if (finding.violates === "EXT-014") return finding;
   return {
     ...finding,
     message: `${lostEvent}; ${finding.message}`,

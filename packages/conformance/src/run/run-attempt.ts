@@ -58,6 +58,7 @@ export async function runAttempt(
   const calls = new CallLog();
   scope.history = calls.history;
   scope.waived = task.waived;
+  scope.isSmoke = run.isSmoke;
   const log = comparisonLog();
   if (log !== undefined) calls.history.records = [];
   const stores = new OpenStores(prepared.subject, settings, { calls, throughHandle, leaveMarker });

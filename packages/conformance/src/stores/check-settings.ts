@@ -24,6 +24,7 @@ export interface CheckSettings {
   readonly measureSlowness: MeasureSlowness;
   readonly full: boolean;
   readonly lives: LifeSettings;
+  readonly isSmoke?: true;
   /** Its default depends on the subject. */
   readonly maxHandles?: number | undefined;
   /** Whether to leave the stores of a failed check. */
@@ -114,6 +115,7 @@ export function resolveSettings(options: CheckOptions): CheckSettings {
     timeoutMs: options.timeoutMs ?? ((options.full ?? isCi) ? 60_000 : 30_000),
     measureSlowness: options.measureSlowness ?? measureSlowness,
     full,
+    ...(wantsQuick && options.smoke === true && { isSmoke: true }),
     maxHandles: options.maxHandles,
     lives: {
       count: randomScenarios,

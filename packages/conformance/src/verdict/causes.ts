@@ -19,6 +19,9 @@ export type Suite = readonly Pick<Requirement, "id" | "reliesOn">[];
  */
 const preconditions: ReadonlySet<string> = new Set(["CORE-044", "CORE-045", "CORE-082"]);
 
+/** Other checks cite it only for a stuck handle, which also explains a failure of its own check. */
+const recovery = "EXT-014";
+
 /** A problem as it was found, and as it showed while it was shrunk. */
 export function formsOf(requirement: SelectedRequirement, problem: Problem): Failure[] {
   const { shrinksTo = [], rulesOut } = problem;
@@ -66,7 +69,7 @@ function explains(suspect: Failure, failure: Failure, suite: Suite): boolean {
   // Such a check has found out nothing about its own requirement.
   if (inSetUp && violates !== id) return false;
   // A basic check may fail only because it also meets the failure's own requirement.
-  if (violates === failure.id && failure.violates !== id) return false;
+  if (violates === failure.id && failure.violates !== id && violates !== recovery) return false;
   const cited = failure.violates ?? failure.id;
   if (suspect.violates === id && preconditions.has(id))
     return cited === id || reliesOn(cited, suite).includes(id);

@@ -22,7 +22,7 @@ import { Fixtures } from "../fixtures/fixtures.ts";
 import { wait } from "../scenarios/pause.ts";
 import { Random } from "../scenarios/random.ts";
 import { probeName, probeStore } from "../still-works.ts";
-import { RecoveryAttempts } from "../stuck-handle.ts";
+import { failIfStuck, RecoveryAttempts } from "../stuck-handle.ts";
 import { Mirror } from "./mirror.ts";
 import { type OpenWrite, PossibleState, type Values } from "./possible-state.ts";
 
@@ -258,15 +258,11 @@ export class TrackedStore {
       if (this.#standIn !== undefined || !attempts.wereRefused(ending)) throw ending;
       // The new handle needs the witness's share of the limit.
       await this.within(Promise.allSettled([this.#witness?.close()]), "close did not settle");
-      throw await attempts.explain(
-        ending,
-        `${this.situation}; ${problem}`,
-        this.instance,
-        (fresh) => {
-          this.#standIn = fresh;
-          return call();
-        },
-      );
+      await failIfStuck(`${this.situation}; ${problem}`, this.instance, (fresh) => {
+        this.#standIn = fresh;
+        return call();
+      });
+      throw ending;
     }
   }
 

@@ -15,11 +15,12 @@ import {
   watchAll,
   writeThroughAllHandles,
 } from "../../checks/scenarios/index.ts";
-import type { Context } from "../../stores/context.ts";
+import { type Context, withOwnStores } from "../../stores/context.ts";
 import { allOf, anyOf, condition } from "../applicability.ts";
 import { coreMust } from "../chapters.ts";
 import { declares, hasHook, isDurable } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
+import { raceOpens, racingOpens } from "./racing-opens.ts";
 import { assertVerbsWork } from "./verbs-work.ts";
 
 export const sharingRequirements: readonly Requirement[] = [
@@ -35,17 +36,21 @@ export const sharingRequirements: readonly Requirement[] = [
   coreMust({
     id: "CORE-017",
     title:
-      "Opening an `exclusive` store that is already open fails with `locked`. After `close`, it can be opened again.",
+      "Opening an `exclusive` store that is already open fails with `locked`. Simultaneous opens give at most one handle. After `close`, the store can be opened again.",
     why: "Two writers corrupt a store that was designed for one.",
-    fix: "Acquire a lock from the system in `open`, such as a kernel lock or an exclusive transaction. Throw `locked` if it is held. Release it in `close` and when `open` fails.",
+    fix: "Acquire a lock from the system in `open`, such as a kernel lock or an exclusive transaction. Take it in one atomic step: another open can come between creating a lock file and filling it. Throw `locked` if it is held. Release it in `close` and when `open` fails.",
     appliesTo: declares("sharing", "exclusive"),
     cost: "basic",
-    check: scenarioNeeding(
-      "reopen",
-      openHandleDuringWrites(),
-      openHandleDuringWrites(),
-      optional(reopen()),
-    ),
+    handles: racingOpens,
+    check: withOwnStores(async (context) => {
+      await scenarioNeeding(
+        "reopen",
+        openHandleDuringWrites(),
+        openHandleDuringWrites(),
+        optional(reopen()),
+      )(context);
+      if (context.replay === undefined) await raceOpens(context);
+    }),
   }),
   coreMust({
     id: "CORE-018",

@@ -137,7 +137,7 @@ export const externalStressRequirements: readonly Requirement[] = [
     title:
       "After its connection breaks and recovers, a handle shows what other clients wrote in the meantime. Its watches deliver those changes, reset, or reject with `unavailable`, `timeout` or, with a warning, `internal`.",
     why: "Notifications sent while a client is disconnected are lost, which would leave its cache wrong permanently.",
-    fix: "After reconnecting, continue from the last position seen, or reload everything.",
+    fix: "Replace a connection or session that has broken or timed out, and never give up on that. After reconnecting, continue from the last position seen, or reload everything.",
     appliesTo: canDisconnect,
     handles: 3,
     cost: "slow",

@@ -39,6 +39,8 @@ export interface RequirementScope {
   history?: CallHistory;
   /** The requirements that the user skips, or lists as known failures. */
   waived?: readonly string[] | undefined;
+  /** Whether the run is a smoke run at its own size. */
+  isSmoke?: boolean | undefined;
   /** Unhandled rejections and uncaught exceptions. */
   readonly strayErrors: unknown[];
   /** The live timers, sockets and other handles created in this scope, by async id. */

@@ -4,7 +4,7 @@ import { BackendError } from "@engenho/sdk";
 import { rejection, violate } from "../../assertions.ts";
 import { feedOf } from "../../../stores/history/fault-judge.ts";
 import { isBrokenConnection, retryUntilRecovered } from "../../outages.ts";
-import { RecoveryAttempts } from "../../stuck-handle.ts";
+import { failIfStuck, isRefusal, RecoveryAttempts } from "../../stuck-handle.ts";
 import { restores } from "../../fixtures/snapshot-capabilities.ts";
 import { settleWithin } from "../../../stores/timing/deadline.ts";
 import { nextTurn } from "../../../stores/timing/next-turn.ts";
@@ -242,7 +242,7 @@ export function silenceConnections(): Step {
       // Calls that wait on a silent connection would otherwise wait for the operating system.
       relay.cut();
     }
-    await waitForReconnect(scenario);
+    await waitForReconnect(scenario, { triesFinalErrors: true });
   });
 }
 
@@ -305,8 +305,14 @@ async function closeRejectedWatches(watches: Watches): Promise<void> {
     if (isBrokenConnection(reader.failure)) await rejection(watches.end(reader, ["close"]));
 }
 
-/** Waits until the handle can list again, and shows what other clients wrote. */
-async function waitForReconnect(scenario: Scenario): Promise<void> {
+/**
+ * Waits until the handle can list again, and shows what other clients wrote. An error that is not
+ * retryable fails the check at once. In a SHOULD, set `triesFinalErrors` to find out if it lasts.
+ */
+async function waitForReconnect(
+  scenario: Scenario,
+  { triesFinalErrors = false } = {},
+): Promise<void> {
   const { backend, bodies, population } = scenario;
   const [{ kind }] = population.places;
   const problem = "the handle did not reconnect";
@@ -319,7 +325,9 @@ async function waitForReconnect(scenario: Scenario): Promise<void> {
   try {
     await retryUntilRecovered(problem, list);
   } catch (ending) {
-    throw await attempts.explain(ending, problem, scenario.instance, list);
+    if (attempts.wereRefused(ending) || (triesFinalErrors && isRefusal(ending)))
+      await failIfStuck(problem, scenario.instance, list);
+    throw ending;
   }
   // If reads can lag, that list may have come from the cache of a handle that is still cut off.
   await catchUp(scenario, recoveryTimeoutMs());

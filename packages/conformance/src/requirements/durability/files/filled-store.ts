@@ -3,7 +3,7 @@
 import fc from "fast-check";
 import { assertResolves, fail, violate } from "../../../checks/assertions.ts";
 import { leastBodyBytes } from "../../../checks/fixtures/fixtures.ts";
-import { isWaived } from "../../../checks/lock-rules.ts";
+import { isWaived } from "../../../checks/waived-rules.ts";
 import { isQuick } from "../../../stores/check-settings.ts";
 import type { Context, Store } from "../../../stores/context.ts";
 import { bytesIn, type Image, listFiles, readImage } from "../../../stores/files/image.ts";
