@@ -47,8 +47,9 @@ export interface Driver {
 
   /**
    * Streams every change after `from`, including this handle's own, until the signal is aborted.
-   * The stream must reach every position that the driver has returned; yield an empty event if
-   * nothing changed. The SDK reconnects when it ends or throws.
+   * It may merge the writes to a resource, if after each event every write up to that position has
+   * been delivered or replaced. It must reach or pass every position that the driver has returned;
+   * yield an empty event if nothing changed. The SDK reconnects when it ends or throws.
    */
   changes?(from: Position, signal: AbortSignal): Promise<AsyncIterable<FeedEvent>>;
   /**
@@ -125,7 +126,11 @@ export interface Driver {
    * just become readable again; the SDK then calls `sync`.
    */
   checkReadable?(scope: ReadScope, signal: AbortSignal | undefined): Promise<boolean>;
-  /** Returns extra fields for the backend's `diagnostics()`. It must not do I/O. */
+  /**
+   * Returns extra fields for the backend's `diagnostics()`. It must not do I/O. Servers send them
+   * as JSON, with a bigint as a string, and a Map or Set as an array. They leave out a field that
+   * throws or cannot be converted, with a warning.
+   */
   diagnostics?(): Readonly<Record<string, unknown>>;
 
   /**
@@ -185,7 +190,10 @@ export interface Written {
    * Default: none.
    */
   readonly warnings?: readonly string[] | undefined;
-  /** The position of the stream event that contains this write. Required with `changes`. */
+  /**
+   * The position of the stream event that contains this write. Required with `changes`. If the
+   * system's reply has none, read the latest position afterwards, and leave out `previous`.
+   */
   readonly position?: Position;
   /**
    * The position immediately before this write, if nothing else happened in between. The SDK can

@@ -5,8 +5,12 @@
  * lower-case letters, digits, `.` and `-`. Every call must see the effect of all calls that
  * finished before it.
  *
- * The SDK gives each call a time limit and repeats it after an error, so a client library may
- * resend requests too. Throw a `BackendError` such as `permission_denied` if repeating cannot help.
+ * The SDK aborts a call's `signal` when the store closes, or at its time limit: 4 seconds for the
+ * first attempt, 10 for the second and then 60, with more for a large transfer. Pass it to your
+ * client, or else close the call's connection on an abort and open a new one for the next call.
+ *
+ * The SDK repeats a call that fails, so a client's own retries are safe but not needed. Throw a
+ * `BackendError` such as `permission_denied` if repeating cannot help.
  */
 export interface ObjectStore {
   /** Returns the keys that sort after `after`. It may also return others, which are ignored. */
