@@ -50,7 +50,8 @@ test("reports say when CI=true or quick mode changed the size of the run", async
   const suite = [requirement("T-1", pass)];
   expectInReports(await runSuite([fakeSubject()], suite), "full size (because CI=true)");
   expectInReports(await runSuite([fakeSubject()], suite, { full: false }), "default size");
-  expectInReports(await runSuite([fakeSubject()], suite, { thoroughSeconds: 1 }), "quick mode");
+  expectInReports(await runSuite([fakeSubject()], suite, { quick: true }), "quick mode");
+  expectInReports(await runSuite([fakeSubject()], suite, { thoroughSeconds: 1 }), "minimal mode");
 });
 
 test.concurrent.each([

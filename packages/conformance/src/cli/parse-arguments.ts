@@ -57,9 +57,17 @@ Tests backends against the store contract. Give a module that exports a subject,
 such as ./data or redis://localhost. An address is tested in scratch stores, which are removed
 afterwards. The store at the address itself is not touched.
 
-Everyday options:
+Sizes of a run, from the smallest:
   --smoke               only the basic requirements, as --quick runs them: for each save
-  --quick               every requirement, but few and small scenarios; other sizes override it
+  --scenario-seconds 1  minimal: like --quick, with smaller checks of pages and body sizes
+  --quick               every requirement, but few and small scenarios: before a push
+  (no option)           the default size, with every scripted scenario: earns the badge
+  --full                more random cases and kill tests; on if CI=true: before a release
+  --thorough            varied and larger scenarios, for two minutes per stress requirement
+  --scenario-seconds S  from 10 up, like --thorough for S seconds; below 10, minimal
+--no-quick and --no-full turn a size off. Every other size but --smoke overrides --quick.
+
+Everyday options:
   --filter TEXT         only requirements with TEXT in their id or title; /…/ is a regular expression
   --failed              only requirements that failed when they last ran, with the same seed
   --bail                stop at the first failure
@@ -70,8 +78,6 @@ Subcommands (each has --help):
 ${subcommandHelp}
 
 In CI:
-  --full, --no-full     more random cases and kill tests (default: on if CI=true)
-  --thorough            varied and larger scenarios, for two minutes per stress requirement
   --known-failure IDS   accept the bugs that these requirements find (repeatable, or with commas),
                         and exit with 0 if only known failures remain
   --known-flaky IDS     the same, for requirements that may also pass
@@ -105,7 +111,7 @@ Instead of a run:
   --version             print the version of the suite
   --help                print this
 
-Also accepted: --no-quick, --scenario-seconds S or --lives S, and --life for --scenario STEPS.
+Also accepted: --lives S for --scenario-seconds S, and --life for --scenario STEPS.
 
 Exit status: 0 conformant; 1 not conformant; 2 the suite could not run, or is inconclusive;
 129, 130 or 143 stopped by SIGHUP, SIGINT or SIGTERM;

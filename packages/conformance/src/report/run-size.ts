@@ -1,13 +1,13 @@
 /** Describes how much a run tested. */
 
-import { isQuick, sizeOf } from "../stores/check-settings.ts";
+import { isQuick, type RunSize, sizeOf } from "../stores/check-settings.ts";
 import type { Report, SubjectReport } from "../verdict/report.ts";
 
-/** What to call a run that is smaller than the default. A small time budget makes a quick one. */
+/** What to call a run that is smaller than the default. */
 export function smallRunName({ settings, selection }: Report): string | undefined {
   if (selection.smoke === true) return "smoke run";
-  const size = sizeOf({ lives: { seconds: settings?.scenarioSeconds } });
-  return isQuick(size) ? "quick run" : undefined;
+  const size = sizeIn(settings);
+  return isQuick(size) ? `${size} run` : undefined;
 }
 
 /** For example `default size`, or `full size (because CI=true)`. */
@@ -17,9 +17,19 @@ export function describeSize({ full, settings }: Pick<Report, "full" | "settings
   const seconds = settings?.scenarioSeconds;
   if (settings?.scenario !== undefined) return `${size}, one replayed scenario`;
   if (seconds === undefined) return size;
-  if (!isQuick(sizeOf({ lives: { seconds } })))
+  if (!isQuick(sizeIn(settings)))
     return `${size}, ${seconds} s of scenarios per stress requirement`;
-  return `${full ? `${size}, ` : ""}quick mode (a few small scenarios)`;
+  const mode =
+    sizeIn(settings) === "quick"
+      ? "quick mode (a few small scenarios)"
+      : "minimal mode (a few small scenarios, and smaller checks of limits than --quick)";
+  return full ? `${size}, ${mode}` : mode;
+}
+
+function sizeIn(settings: Report["settings"]): RunSize {
+  return sizeOf({
+    lives: { seconds: settings?.scenarioSeconds, ...(settings?.quick && { keepsLimits: true }) },
+  });
 }
 
 /** One line for each missing hook and for each remark of a check. */

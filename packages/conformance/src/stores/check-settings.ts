@@ -54,14 +54,14 @@ export interface CheckOptions {
    */
   readonly full?: boolean | undefined;
   /**
-   * Seconds for which each stress requirement runs scenarios. Below 10 selects quick mode, which
+   * Seconds for which each stress requirement runs scenarios. Below 10 selects minimal mode, which
    * runs a few small scenarios and finds fewer bugs. Default: every scripted scenario and two
    * random ones, however long they take.
    */
   readonly thoroughSeconds?: number | undefined;
   /**
-   * Run in quick mode, but check pages and body sizes as a default run does. It has no effect with
-   * `full` or `thoroughSeconds`. Default: false, or true with `smoke`.
+   * Run a few small scenarios, but check pages and body sizes as a default run does. It has no
+   * effect with `full` or `thoroughSeconds`. Default: false, or true with `smoke`.
    */
   readonly quick?: boolean | undefined;
   /** Check only the basic requirements, which takes seconds. Default: false. */
@@ -75,7 +75,7 @@ export interface CheckOptions {
   readonly maxHandles?: number | undefined;
 }
 
-/** A time budget below this many seconds selects quick mode. */
+/** A time budget below this many seconds selects minimal or quick mode. */
 const quickModeSeconds = 10;
 
 /** The time budget of `--thorough`. */

@@ -208,7 +208,7 @@ export interface Environment {
 export interface RunSettings {
   /** Set if the run was at full size only because the environment had `CI=true`. */
   readonly fullBecauseOfCi?: true;
-  /** The time budget for scenarios, if there was one. Below 10 means quick mode. */
+  /** The time budget for scenarios, if there was one. Below 10 means minimal or quick mode. */
   readonly scenarioSeconds?: number;
   /** Set by `--quick`: quick mode, with the checks of pages and body sizes at default size. */
   readonly quick?: true;

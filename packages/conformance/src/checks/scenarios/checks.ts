@@ -62,7 +62,7 @@ async function runFocused(context: Context, script: Script): Promise<string | un
   const isReduced = isQuick(context.size) && script.some(({ size }) => size > 1_000);
   const sized = isReduced ? resized(script, (size) => (size > 100 ? quickSize : size)) : script;
   const { unmetRequirement, notes } = await runScenario(context, 0, [...sized, verifyAll()]);
-  if (isReduced) context.note(`quick mode reduced step sizes above 100 to ${quickSize}`);
+  if (isReduced) context.note(`${context.size} mode reduced step sizes above 100 to ${quickSize}`);
   if (unmetRequirement === undefined) for (const note of notes) context.note(note);
   return unmetRequirement;
 }
@@ -107,7 +107,7 @@ export function stressScenarios({ scripts, stepPool }: StressScenarios): Check {
       // scenario on any machine.
       while (done < seconds / 3) await run(perRound - 1 + done++);
       context.note(
-        `quick mode ran ${done} of ${perRound} scenarios, with step sizes of at most ${quickSize}`,
+        `${context.size} mode ran ${done} of ${perRound} scenarios, with step sizes of at most ${quickSize}`,
       );
     } else {
       while (done < perRound || performance.now() < deadline) await run(done++);
