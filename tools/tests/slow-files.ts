@@ -43,6 +43,7 @@ const namesByFolder: Readonly<Record<string, readonly string[]>> = {
   ],
   "packages/conformance/test": [
     "address",
+    "advice",
     "after-faults",
     "assert-property",
     "author-text",

@@ -169,7 +169,7 @@ describe("progress", () => {
     expect(lines[2]).toMatch(/^fake: 4\/4 checked, 1 failed, \d+\.\d s$/);
   });
 
-  test("each failure prints at once with its command, and a repeated cause only by name", async () => {
+  test("each cause prints at once with its command, and only once", async () => {
     const { through, written } = stream(false);
     const progress = createProgress(
       createTerminal(through, {}),
@@ -191,7 +191,6 @@ describe("progress", () => {
       "    repeat T-0",
       "fake: failed T-1 other",
       "    repeat T-1",
-      "fake: failed T-2 (same cause as T-0)",
     ]);
   });
 
@@ -200,6 +199,11 @@ describe("progress", () => {
     const lines = (await run(false, {}, false, [other])).trimEnd().split("\n");
     expect(lines[0]).toMatch(/^fake: 0\/4 checked, 1 not applicable, \d+\.\d s$/);
     expect(lines[2]).toMatch(/^fake: 4\/4 checked, 1 failed, 1 not applicable, \d+\.\d s$/);
+  });
+
+  test("keeps its total if a check finds that it does not apply", async () => {
+    const other = requirement("T-5", (context) => context.notApplicable("it has no pages"));
+    expect(await run(false, {}, false, [other])).toMatch(/0\/5 checked.*5\/5 checked/s);
   });
 
   test("on a terminal: one line that is rewritten and gone at the end", async () => {

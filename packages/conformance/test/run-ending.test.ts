@@ -34,7 +34,9 @@ test("one line sums up what several subjects left untested", async () => {
     summaryLines(report, { paint, reportPath: "r.html", verbose }).filter((line) =>
       /not tested/i.test(line),
     );
-  expect(about(false)).toEqual(["Not tested: what needs fail(). The report has the details."]);
+  expect(about(false)).toEqual([
+    "Some cases were not tested, for lack of optional hooks: fail(). The report has the details.",
+  ]);
   expect(about(true)).toHaveLength(2);
 });
 

@@ -1,6 +1,7 @@
-/** Shows a run's progress: each failure as it happens, and a status line or periodic log lines. */
+/** Shows a run's progress: each new cause of failure, and a status line or periodic log lines. */
 
 import { rootCauseOf } from "../report/failure-groups.ts";
+import { failureText } from "../report/failure-text.ts";
 import { outcomeWords } from "../report/wording.ts";
 import type { Requirement } from "../requirements/requirement.ts";
 import type { Executor } from "../run/executor.ts";
@@ -104,18 +105,16 @@ export function createProgress(
     if (command !== undefined) terminal.line(paint.dim(`    ${command}`));
   };
   const showFailure = (report: RequirementReport): void => {
-    const { id, violates = id, inSetUp, explanation } = report;
-    const own = inSetUp === true ? `while preparing ${id}` : id;
-    const ids = violates === id ? own : `${violates} (found by ${id})`;
-    const head = `${safeName(subject)}: ${paint.red("failed")} ${ids}`;
+    const { explanation } = report;
     const cause = rootCauseOf(report, shown);
-    const first = shown.find((each) =>
+    const isRepeated = shown.some((each) =>
       explanation === undefined
         ? rootCauseOf(each, shown) === cause
         : each.explanation?.cause === explanation.cause,
     );
     shown.push(report);
-    if (first !== undefined) return terminal.line(`${head} (same cause as ${first.id})`);
+    if (isRepeated) return;
+    const head = `${safeName(subject)}: ${paint.red("failed")} ${idsOf(report)}`;
     terminal.line(`${head} ${explanation?.summary ?? report.message}`);
     showReplay(report);
   };
@@ -169,12 +168,8 @@ export function createProgress(
         case "requirement-end": {
           const { report } = event.outcome;
           timeLeft?.finish(report.id);
-          if (report.notApplicable === true) {
-            count--;
-            notApplicable++;
-          } else {
-            done++;
-          }
+          done++;
+          if (report.notApplicable === true) notApplicable++;
           if (report.status === "failed") failed++;
           if (verbose) showResult(event.outcome);
           else if (report.status === "failed") showFailure(report);
@@ -191,6 +186,15 @@ export function createProgress(
       }
     },
   };
+}
+
+function idsOf(report: RequirementReport): string {
+  const { id, violates = id, inSetUp, explanation } = report;
+  const { violated } = failureText({ headline: undefined, first: report, others: [] });
+  const named = explanation === undefined ? violates : violated?.id;
+  if (named === undefined) return `(found by ${id})`;
+  if (named !== id) return `${named} (found by ${id})`;
+  return inSetUp === true ? `while preparing ${id}` : id;
 }
 
 function describeLeft(leftMs: number | undefined): string {

@@ -2,10 +2,11 @@
 
 import { plural } from "../checks/scenarios/plural.ts";
 import { type FailureGroup, groupFailures, plainHeading } from "../report/failure-groups.ts";
+import { failureText } from "../report/failure-text.ts";
 import { gapsIn } from "../report/gaps.ts";
 import { replayCommand, wholeCommand } from "../report/replay-command.ts";
 import { describeSize, smallRunName, untestedLines } from "../report/run-size.ts";
-import { shortTraceLines, traceLines } from "../report/trace-lines.ts";
+import { explanationLines, shortTraceLines, traceLines } from "../report/trace-lines.ts";
 import {
   countWords,
   labelledCounts,
@@ -79,18 +80,20 @@ function findings(report: Report, subject: SubjectReport, paint: Paint): string[
 function detail(
   report: Report,
   subject: SubjectReport,
-  { headline: named, first, others }: FailureGroup,
+  group: FailureGroup,
   paint: Paint,
 ): string[] {
+  const { headline: named, first, others } = group;
   const { explanation } = first;
   const heading =
     explanation?.summary ?? (named === undefined ? plainHeading(first) : headline(named));
-  const isOwnHeading = explanation === undefined && named?.id === first.id;
+  const { violated, foundBy, message } = failureText(group);
   const lines = [
     `  ${paint.red("failed")} ${paint.bold(heading)}`,
     ...(explanation?.lines ?? []).map((line) => `      ${line}`),
-    ...(isOwnHeading ? [] : [`    found by ${first.id}: ${first.title}`]),
-    `    ${first.message}`,
+    ...(violated ? [`    violates ${violated.id}: ${violated.title}`] : []),
+    ...(foundBy ? [`    found by ${foundBy.id}${foundBy.title ? `: ${foundBy.title}` : ""}`] : []),
+    ...(message === undefined ? [] : [`    ${message}`]),
     ...shortTraceLines(first).map((line) => `      ${line}`),
   ];
   if (first.provisional === true) {
@@ -118,7 +121,7 @@ function otherResults(report: Report, subject: SubjectReport, paint: Paint): str
     );
   for (const each of byOutcome.get("inconclusive") ?? []) {
     lines.push(`  ${paint.yellow("inconclusive")} ${headline(each)}`, `    ${each.message}`);
-    lines.push(...traceLines(each).map((line) => `      ${line}`));
+    lines.push(...[...explanationLines(each), ...traceLines(each)].map((line) => `      ${line}`));
     lines.push(...replayLine(report, subject, each, paint));
   }
   const warned = subject.requirements.filter(({ warnings }) => warnings !== undefined);
@@ -243,13 +246,19 @@ function untestedSummary(
   const hooks = new Set(subjects.flatMap(({ missingHooks = [] }) => missingHooks));
   const partial = subjects.flatMap(({ requirements }) => requirements).filter(({ notes }) => notes);
   const parts = [
-    ...(hooks.size > 0 ? [`what needs ${[...hooks].join(", ")}`] : []),
-    ...(partial.length > 0 ? [`parts of ${plural(partial.length, "requirement")}`] : []),
-    ...(environment.platform === "linux" ? [] : ["leaked files, which only Linux shows"]),
+    ...(hooks.size > 0
+      ? [`Some cases were not tested, for lack of optional hooks: ${[...hooks].join("; ")}.`]
+      : []),
+    ...(partial.length > 0
+      ? [`The run covered only a part of ${plural(partial.length, "requirement")}.`]
+      : []),
+    ...(environment.platform === "linux"
+      ? []
+      : ["The suite did not look for leaked files, which only Linux shows."]),
   ];
   if (parts.length === 0) return [];
   const where = reportPath === undefined ? "--verbose" : "The report";
-  return [`Not tested: ${parts.join("; ")}. ${where} has the details.`];
+  return [`${parts.join(" ")} ${where} has the details.`];
 }
 
 /** Whatever made this run differ from a complete one of the default size. */

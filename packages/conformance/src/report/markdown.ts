@@ -3,6 +3,7 @@
 import { outcomeOf } from "../verdict/outcome.ts";
 import type { Report, SubjectReport } from "../verdict/report.ts";
 import { type FailureGroup, groupFailures, plainHeading } from "./failure-groups.ts";
+import { failureText } from "./failure-text.ts";
 import { pieces } from "./prose.ts";
 import { replayCommand } from "./replay-command.ts";
 import { describeSize, untestedLines } from "./run-size.ts";
@@ -75,18 +76,15 @@ function findings(report: Report, subject: SubjectReport): readonly string[] {
   return items.length === 0 ? [] : ["", `## ${code(subject.name)}`, "", ...items];
 }
 
-function finding(
-  report: Report,
-  subject: SubjectReport,
-  { headline, first: requirement, others: sameCause }: FailureGroup,
-): string {
-  const { id, provisional, status, message, reason, explanation } = requirement;
+function finding(report: Report, subject: SubjectReport, group: FailureGroup): string {
+  const { headline, first: requirement, others: sameCause } = group;
+  const { violated, foundBy, message } = failureText(group);
+  const { id, provisional, status, reason, explanation } = requirement;
   const isRepeated = status === "failed" || requirement.notJudged === true;
   const replay = isRepeated ? replayCommand(report, [subject], id) : undefined;
   const notes = [
-    ...(headline?.id === id && !explanation
-      ? []
-      : [`found by ${code(id)}: ${prose(requirement.title)}`]),
+    ...(violated ? [`violates ${code(violated.id)}: ${prose(violated.title)}`] : []),
+    ...(foundBy ? [`found by ${code(id)}${foundBy.title ? `: ${prose(foundBy.title)}` : ""}`] : []),
     ...(reason === undefined ? [] : [`known: ${code(reason)}`]),
     ...(message === undefined ? [] : [code(message)]),
   ];

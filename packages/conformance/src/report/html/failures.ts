@@ -1,6 +1,7 @@
 /** The first sections of the page: what failed, and what was not tested. */
 
 import { type FailureGroup, groupFailures, plainHeading } from "../failure-groups.ts";
+import { failureText } from "../failure-text.ts";
 import { type Markup, markup } from "../markup.ts";
 import { replayCommand } from "../replay-command.ts";
 import type { Report, RequirementReport, SubjectReport } from "../../verdict/report.ts";
@@ -27,13 +28,15 @@ function causesOf({ subjects }: Report): readonly Cause[] {
 
 /** One line per cause, which links to its entry. */
 export function causeList(report: Report): readonly Markup[] {
-  const items = causesOf(report).map(({ subject, group: { headline, first, others }, anchor }) => {
+  const items = causesOf(report).map(({ subject, group, anchor }) => {
+    const { headline, first, others } = group;
+    const named = first.explanation === undefined ? headline : failureText(group).violated;
     const name = report.subjects.length > 1 ? markup`<bdi>${subject.name}</bdi>: ` : undefined;
     const checks = plural(others.length + 1, "check");
     const text =
       explained(first) ??
       (headline === undefined ? markup`<bdi>${first.message}</bdi>` : sentence(headline.title));
-    return markup`<li>${name}<a href="#${anchor}">${headline?.id ?? "Failure"}</a> <small>${first.level}, ${checks}</small> ${text}</li>`;
+    return markup`<li>${name}<a href="#${anchor}">${named?.id ?? "Failure"}</a> <small>${first.level}, ${checks}</small> ${text}</li>`;
   });
   return items.length === 0 ? [] : [markup`<ul class="causes" aria-label="Causes">${items}</ul>`];
 }
@@ -68,17 +71,17 @@ export function failuresSection(report: Report): readonly Markup[] {
 function failureItem(report: Report, { subject, group, anchor }: Cause): Markup {
   const { headline, first, others } = group;
   const command = replayCommand(report, [subject], first.id);
-  const isListed = report.requirements.some(({ id }) => id === headline?.id);
+  const { violated, foundBy, message } = failureText(group);
+  const linkIfListed = (id: string): Markup =>
+    report.requirements.some((each) => each.id === id) ? link(id) : markup`${id} `;
   const heading =
-    headline &&
-    markup`${isListed ? link(headline.id) : `${headline.id} `}${headline.level} ${sentence(headline.title)}`;
+    headline && markup`${linkIfListed(headline.id)}${headline.level} ${sentence(headline.title)}`;
   const parts = [
     markup`<p><b class="failed"><bdi>${subject.name}</bdi></b> ${explained(first) ?? heading ?? plainHeading(first)}</p>`,
     trace(first.explanation?.lines ?? []),
-    headline?.id === first.id && first.explanation === undefined
-      ? undefined
-      : markup`<p>Found by ${link(first.id)}${sentence(first.title)}</p>`,
-    markup`<p><code>${first.message}</code></p>`,
+    violated && markup`<p>Violates ${linkIfListed(violated.id)}${sentence(violated.title)}</p>`,
+    foundBy && markup`<p>Found by ${link(foundBy.id)}${sentence(foundBy.title ?? "")}</p>`,
+    message === undefined ? undefined : markup`<p><code>${message}</code></p>`,
     trace(shortTraceLines(first), first.timeline !== undefined),
     others.length === 0
       ? undefined

@@ -8,6 +8,8 @@ import { retryUntilRecovered } from "../../checks/outages.ts";
 import { Random } from "../../checks/scenarios/random.ts";
 import type { Context } from "../../stores/context.ts";
 import { noteProgress } from "../../stores/leaks/requirement-scope.ts";
+import { LimitError, resultTimeoutMs } from "../../stores/timing/result-timeout.ts";
+import { errorLine } from "../../subject/error-line.ts";
 import { coreMust } from "../chapters.ts";
 import { declares } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
@@ -18,7 +20,7 @@ export const objectStoreRequirements: readonly Requirement[] = [
     title:
       "The `ObjectStore` under `createObjectStoreBackend` behaves like a sorted map whose `create` never replaces, also with large objects, and with several pages of keys and of removed keys.",
     why: "A store has more than one page of keys only now and then, and a key that is not listed is a lost write.",
-    fix: "Add the store's prefix to `after`, and remove it from the keys. Continue past an empty page if the system says that more follow. Keep the condition of `create` in an upload in parts. Split a `remove` into batches that the system accepts.",
+    fix: "Add the store's prefix to `after`, and remove it from the keys. Continue past an empty page if the system says that more follow. Keep the condition of `create` in an upload in parts. Split a `remove` into batches that the system accepts, and ignore missing keys. If the system refuses large objects, set `maxObjectBytes`.",
     appliesTo: declares("sharing", "shared"),
     cost: "first",
     check: objectsBehaveLikeMap,
@@ -36,6 +38,10 @@ const manyKeys = 2_100;
 const keysPerRemove = 1_000;
 const concurrency = 8;
 
+/** The SDK repeats a call at most this often, and for about this long. */
+const sdkAttempts = 8;
+const sdkPatienceMs = 8_000;
+
 async function objectsBehaveLikeMap(context: Context): Promise<void> {
   const inner = Reflect.get(context.backend, objectsKey) as ObjectStore | undefined;
   if (inner === undefined)
@@ -45,7 +51,9 @@ async function objectsBehaveLikeMap(context: Context): Promise<void> {
   // Clients split large objects into parts, commonly from 5 MiB.
   const large = Math.max(300_000, Math.min(6_000_000, context.capabilities.maxBodyBytes));
   const maxBytes = Math.min(large, inner.maxObjectBytes ?? Infinity);
-  await bytesAreKept(objects, random, maxBytes);
+  // Only the load that follows can provoke more throttling than the SDK itself would outlast.
+  await bytesAreKept(new Objects(inner, Math.max(sdkPatienceMs, resultTimeoutMs())), random, 1);
+  for (const size of [1_000, maxBytes]) await bytesAreKept(objects, random, size);
   for (let round = 0; round < 3; round++) await oneCreateWins(objects, random, [64, 64, 64, 64]);
   // A large upload may ask whether the key exists before it starts, and not when it ends.
   await oneCreateWins(objects, random, [maxBytes, maxBytes, 64]);
@@ -53,23 +61,21 @@ async function objectsBehaveLikeMap(context: Context): Promise<void> {
   await pagesAreComplete(objects, isSmall ? 40 : manyKeys);
 }
 
-async function bytesAreKept(objects: Objects, random: Random, maxBytes: number): Promise<void> {
-  for (const size of [1, 1_000, maxBytes]) {
-    const key = `${prefix}size-${size}.`.padEnd(80, "z");
-    // A view, because a driver that sends `bytes.buffer` would store its surroundings too.
-    const bytes = random.bytes(size + 2).subarray(1, size + 1);
-    await objects.assertContent(key, undefined, "before its create");
-    await objects.create(key, bytes);
-    await objects.assertContent(key, bytes, "after its create");
-    await objects.assertContent(key.slice(0, -1), undefined, "while only a longer key exists");
-    for (const length of size > 8 ? [8, size] : [8]) {
-      const isReplaced = await objects.create(key, random.bytes(length));
-      assertEqual(isReplaced, false, `create("${key}") of an existing key, with ${length} bytes`);
-    }
-    await objects.assertContent(key, bytes, "after a second create");
-    await objects.remove([`${prefix}missing`, key]);
-    await objects.assertContent(key, undefined, "after a remove of a missing key and this one");
+async function bytesAreKept(objects: Objects, random: Random, size: number): Promise<void> {
+  const key = `${prefix}size-${size}.`.padEnd(80, "z");
+  // A view, because a driver that sends `bytes.buffer` would store its surroundings too.
+  const bytes = random.bytes(size + 2).subarray(1, size + 1);
+  await objects.assertContent(key, undefined, "before its create");
+  await objects.create(key, bytes);
+  await objects.assertContent(key, bytes, "after its create");
+  await objects.assertContent(key.slice(0, -1), undefined, "while only a longer key exists");
+  for (const length of size > 8 ? [8, size] : [8]) {
+    const isReplaced = await objects.create(key, random.bytes(length));
+    assertEqual(isReplaced, false, `create("${key}") of an existing key, with ${length} bytes`);
   }
+  await objects.assertContent(key, bytes, "after a second create");
+  await objects.remove([`${prefix}missing`, key]);
+  await objects.assertContent(key, undefined, "after a remove of a missing key and this one");
 }
 
 async function oneCreateWins(
@@ -114,25 +120,30 @@ async function pagesAreComplete(objects: Objects, length: number): Promise<void>
 /** Calls an ObjectStore as the SDK does: it repeats a call after an error, such as throttling. */
 class Objects {
   readonly #inner: ObjectStore;
+  readonly #patienceMs: number;
 
-  constructor(inner: ObjectStore) {
+  /** @param patienceMs How long to repeat a call, if that is less than `--timeout`. */
+  constructor(inner: ObjectStore, patienceMs = Infinity) {
+    this.#patienceMs = patienceMs;
     this.#inner = inner;
   }
 
   create(key: string, bytes: Uint8Array): Promise<boolean> {
-    return send(`create("${key}")`, (signal) => this.#inner.create(key, bytes, signal));
+    return this.#send(`create("${key}")`, (signal) => this.#inner.create(key, bytes, signal));
   }
 
   async remove(keys: readonly string[]): Promise<void> {
     for (let start = 0; start < keys.length; start += keysPerRemove) {
       const some = keys.slice(start, start + keysPerRemove);
-      await send(`remove() of ${some.length} keys`, (signal) => this.#inner.remove(some, signal));
+      await this.#send(`remove() of ${some.length} keys`, (signal) =>
+        this.#inner.remove(some, signal),
+      );
     }
   }
 
   async assertContent(key: string, expected: Uint8Array | undefined, when: string): Promise<void> {
     const what = `get("${key}") ${when}`;
-    const found = await send(what, (signal) => this.#inner.get(key, signal));
+    const found = await this.#send(what, (signal) => this.#inner.get(key, signal));
     if (found === undefined || expected === undefined) assertEqual(found, expected, what);
     else assertBytes(found, expected, what);
   }
@@ -150,7 +161,9 @@ class Objects {
     when: string,
   ): Promise<string | undefined> {
     const call = `${when}, list("${after}")`;
-    const { keys, more = false } = await send(call, (signal) => this.#inner.list(after, signal));
+    const { keys, more = false } = await this.#send(call, (signal) =>
+      this.#inner.list(after, signal),
+    );
     const what = `${call} returned ${keys.length} keys and more: ${more}`;
     const found = new Set(keys.filter((key) => key > after));
     const last = more ? [...found].toSorted().at(-1) : undefined;
@@ -163,14 +176,20 @@ class Objects {
     assert(extra === undefined, `${what}, including "${extra}", which does not exist`);
     return last;
   }
-}
 
-async function send<T>(what: string, call: (signal: AbortSignal) => Promise<T>): Promise<T> {
-  const result = await retryUntilRecovered(
-    `${what} did not succeed`,
-    () => call(new AbortController().signal),
-    (error) => !BackendError.is(error) || error.retryable,
-  );
-  noteProgress();
-  return result;
+  async #send<T>(what: string, call: (signal: AbortSignal) => Promise<T>): Promise<T> {
+    let failures = 0;
+    let deadline: number | undefined;
+    const mayPass = (error: unknown): boolean => {
+      if (BackendError.is(error) && !error.retryable) return false;
+      deadline ??= performance.now() + this.#patienceMs;
+      if (++failures < sdkAttempts || performance.now() < deadline) return true;
+      const message = `${what} did not succeed in ${failures} attempts: ${errorLine(error)}`;
+      throw new LimitError(message, this.#patienceMs);
+    };
+    const attempt = (): Promise<T> => call(new AbortController().signal);
+    const result = await retryUntilRecovered(`${what} did not succeed`, attempt, mayPass);
+    noteProgress();
+    return result;
+  }
 }

@@ -84,7 +84,7 @@ export const durabilitySequenceRequirements: readonly Requirement[] = [
     title:
       "A crash during a write leaves the complete old body or the complete new body, however large it is.",
     why: "Bodies larger than a page, chunk or row use a separate code path that is rarely tested.",
-    fix: "Store the parts first, then make them visible with one final write.",
+    fix: "Store the parts first, then make them visible with one final write. Also check that your `copy` hook (`crash` in a subject) copies the whole store at one instant.",
     cost: "slow",
     reliesOn: ["DUR-008", "DUR-011"],
     check: crashLargeWrites,
@@ -158,7 +158,8 @@ async function crashLargeWrites(context: Context): Promise<void> {
   // The sequences need every handle.
   await backend.close();
   await crashSequence(context, "crash", [large("a", 2 ** 20), large("b", 2 ** 20)]);
-  if (isQuick(context.size)) return context.note("quick mode tested only the largest body");
+  if (isQuick(context.size))
+    return context.note(`${context.size} mode tested only the largest body`);
   await crashSequence(context, "crash", [large("a", 150_000)]);
   await crashSequence(context, "crash", [large("a", 150_000)], large("b", 1_000));
   for (const last of possibleWrites(capabilities, new Map([["a", ""]]), "short"))
@@ -190,7 +191,7 @@ function crashEverySequence(by: CrashHook, maxWrites: (full: boolean) => number)
       context.runCase(() => crashSequence(context, by, writes)),
     );
     if (chosen.length < all.length)
-      context.note(`quick mode ran ${chosen.length} of ${all.length} write sequences`);
+      context.note(`${context.size} mode ran ${chosen.length} of ${all.length} write sequences`);
   };
   return Object.assign(withOwnStores(check), { parts: shards });
 }

@@ -68,7 +68,7 @@ export const outageRequirements: readonly Requirement[] = [
     title:
       "If a handle's connections go silent without closing, its watches deliver other clients' changes, reset, or reject with `unavailable` or `timeout`. No call reports an outage as `internal`.",
     why: "Firewalls and load balancers drop idle connections without telling either end.",
-    fix: "Give the Driver a `sync`, which the SDK calls while a watch is idle, or expect heartbeats in `changes`. Throw `unavailable` for a connection that turns out to be closed.",
+    fix: "When the `signal` of a call aborts, close that connection, so that the next call gets a new one. An `ObjectStore` or a polled log needs no more. A Driver with its own `changes` must also expect heartbeats there, or have a `sync`, which the SDK calls while a watch is idle. Throw `unavailable` for a connection that turns out to be closed.",
     appliesTo: allOf(hasHook("endpoint"), supportsWatch),
     cost: "sleeping",
     check: throughRelay(

@@ -89,7 +89,7 @@ async function restart(store: TrackedStore): Promise<void> {
     await store.within(store.instance.restart(), "restart() did not settle");
   } catch (error) {
     if (!(error instanceof LimitError)) throw error;
-    throw new ExcusedTimeout(error.message, "the server was slow to start");
+    throw new ExcusedTimeout(error.message, "the server was slow to start: raise --timeout");
   }
 }
 

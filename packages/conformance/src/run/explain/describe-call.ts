@@ -53,6 +53,8 @@ function argumentsOf(call: DriverCall, found: Disagreement): string[] {
 
 function resultOf(call: DriverCall, found: Disagreement): string {
   const { method, thrown, reply = {}, events, end } = call;
+  // It may have settled since, when the suite closed its store.
+  if (found.rule === "hang" && call === found.call) return "still pending";
   if (thrown !== undefined && found.event === undefined) return errorOf(thrown.error, found);
   if (events !== undefined) return someEvents(call, found);
   if (thrown !== undefined) return errorOf(thrown.error, found);

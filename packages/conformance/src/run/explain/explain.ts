@@ -7,23 +7,31 @@ import type { CallRecord } from "../../stores/driver-calls/call-record.ts";
 import type { DriverCall } from "../../stores/driver-calls/driver-call.ts";
 import type { StoreHistory } from "../../stores/history/call-history.ts";
 import { causeChain, errorLine } from "../../subject/error-line.ts";
-import type { RequirementReport } from "../../verdict/report.ts";
+import type { FailureKind, RequirementReport } from "../../verdict/report.ts";
 import type { Finding } from "../findings.ts";
-import { callBehind, lastStreamError, placeOf, thrownBy } from "./author-errors.ts";
+import { noFaultLine, raceEnding } from "../trace/closing-lines.ts";
+import { callBehind, lastStreamError, thrownBy } from "./author-errors.ts";
 import { callLines } from "./call-lines.ts";
 import { firstDisagreement } from "./compare.ts";
-import { describeHook } from "./describe-call.ts";
 import { type Disagreement, timeOf } from "./disagreement.ts";
-import { findGap, findHang, findStall } from "./interruptions.ts";
+import { findHang } from "./hangs.ts";
+import { findGap, findStall } from "./interruptions.ts";
 import { mayMeanExistingKey, mayMeanMissingKey } from "./key-errors.ts";
 import { isFault, Model } from "./model.ts";
 import { type Proof, reduce, rivalOf } from "./reduce.ts";
+import { copyRemarks, remarksOn } from "./remarks.ts";
 import type { ReplayTarget } from "./replay.ts";
 import { findHiddenLoss } from "./statements.ts";
 import { methodOf, nameOf } from "./words.ts";
 
 type Explained = Pick<RequirementReport, "explanation" | "remarks">;
-type Symptom = Pick<Finding, "message" | "error" | "isTimeLimit">;
+type Symptom = Pick<Finding, "message" | "error" | "isTimeLimit" | "at">;
+
+/** The kinds of failure that the contents of a store can cause. */
+const dataFailures: ReadonlySet<FailureKind> = new Set(["assertion", "rejection", "error"]);
+
+/** Checks also test the lock of a crash image, which does not depend on what was copied. */
+const lockRule = "CORE-017";
 
 /** One mistake can fail dozens of checks, so only the first failure with each cause is reduced. */
 const reductions = new WeakMap<CheckSettings, Map<string, ReturnType<typeof reduce>>>();
@@ -42,7 +50,7 @@ export async function explain(
 ): Promise<Explained> {
   if (store === undefined || finding.failureKind === "leak") return {};
   try {
-    return await explainRecord(finding, store.driverCalls, target, signal);
+    return await explainRecord(finding, store, target, signal);
   } catch (error) {
     return { remarks: [`the suite could not compare the driver's calls: ${errorLine(error)}`] };
   }
@@ -50,13 +58,19 @@ export async function explain(
 
 async function explainRecord(
   finding: Finding,
-  record: CallRecord,
+  store: StoreHistory,
   target: ReplayTarget,
   signal: AbortSignal,
 ): Promise<Explained> {
+  const record = store.driverCalls;
+  const isAboutData =
+    finding.isTimeLimit !== true &&
+    dataFailures.has(finding.failureKind) &&
+    finding.violates !== lockRule;
+  const onCopy = isAboutData ? copyRemarks(record, target.prepared.subject) : [];
   const proof = prove(finding, record, target.prepared.capabilities);
   if (proof === undefined) {
-    const remarks = remarksOn(finding, [...record.calls, ...record.laterCalls]);
+    const remarks = [...remarksOn(finding, store), ...onCopy];
     return remarks.length === 0 ? {} : { remarks };
   }
   const cause = causeOf(proof.found);
@@ -64,7 +78,7 @@ async function explainRecord(
   const known = reductions.get(target.settings) ?? new Map();
   reductions.set(target.settings, known);
   const id = `${target.prepared.subject.name} ${cause} ${fault?.method}`;
-  const isFirst = !known.has(id) && finding.isTimeLimit !== true;
+  const isFirst = !known.has(id) && finding.isTimeLimit !== true && proof.found.rule !== "hang";
   if (isFirst) known.set(id, reduce(target, proof, signal));
   // The others wait, because with --bail the first failure to end is the one that is shown.
   const reduction: Awaited<ReturnType<typeof reduce>> = await known.get(id);
@@ -78,25 +92,32 @@ async function explainRecord(
     const other = rival.written?.[0];
     const what = `${methodOf(rival)}${other ? ` of ${nameOf(other)}` : ""}`;
     const replays = needsMore ? "no replay of the same writes went wrong, but " : "";
-    lines.push(`(${replays}that write overlapped ${what}, so a race is a possible cause)`);
+    lines.push(`(${replays}that write overlapped ${what}, ${raceEnding}`);
   } else if (needsMore) {
     const without = fault === undefined ? "" : " that is closed normally, without any fault";
     lines.push(`(the same writes are stored correctly in a new store${without})`);
   } else if (reduced !== undefined && fault !== undefined) {
-    lines.push("(these calls alone show it, without the check's crash or fault)");
+    lines.push(noFaultLine);
   }
   const replayed = reduced !== undefined || needsMore;
-  return { explanation: { summary: found.summary, lines, cause, ...(replayed && { replayed }) } };
+  const showsWithoutCopy =
+    typeof reduction === "object" || record.original?.calls.includes(found.call);
+  return {
+    explanation: { summary: found.summary, lines, cause, ...(replayed && { replayed }) },
+    ...(onCopy.length > 0 && !showsWithoutCopy && { remarks: onCopy }),
+  };
 }
 
 /** The rule can quote an error, and so a part of a secret. */
 function causeOf({ call, rule }: Disagreement): string {
+  // A dead connection holds up whichever method comes next.
+  if (rule === "hang" && call.handle?.isObjectStore === true) return rule;
   return `${call.method} ${crc32(rule).toString(16)}`;
 }
 
-/** The first wrong result, or else the error, stall or gap that the check ran into. */
+/** The first wrong result, or else the error, hang, stall or gap that the check ran into. */
 export function prove(
-  { message, error, isTimeLimit }: Symptom,
+  { message, error, isTimeLimit, at }: Symptom,
   record: CallRecord,
   capabilities: Capabilities,
 ): Proof | undefined {
@@ -108,14 +129,19 @@ export function prove(
   // After a fault, an error may be right, and the check knows what is wrong with it.
   const isUnprovoked = (call: DriverCall): boolean =>
     !history.some((each) => isFault(each) && each.method !== "crash" && each.start < call.end);
-  if (failed !== undefined)
-    return isUnprovoked(failed) ? { found: withRule(model, thrownBy(failed)), history } : undefined;
+  if (failed !== undefined && isUnprovoked(failed))
+    return { found: withRule(model, thrownBy(failed)), history };
   const hasWaited =
     isTimeLimit === true ||
     causeChain(error).some((each) => BackendError.is(each) && each.timeLimit === "feedTimeoutMs");
-  if (Math.min(model.firstFaultAt, model.endsAt) < Infinity) return undefined;
+  const failedMs = at?.timeMs ?? performance.now();
+  const hang = hasWaited ? findHang(record, failedMs) : undefined;
+  if (hang !== undefined)
+    return { found: hang, history: history.filter(({ startedMs }) => startedMs <= failedMs) };
+  if (failed !== undefined || Math.min(model.firstFaultAt, model.endsAt) < Infinity)
+    return undefined;
   const broken = lastStreamError(model.calls);
-  const silence = findHang(model) ?? (broken === undefined ? findStall(model) : thrownBy(broken));
+  const silence = broken === undefined ? findStall(model) : thrownBy(broken);
   const gap = /\breset/.test(message) ? findGap(model) : undefined;
   const found = hasWaited ? (silence ?? gap) : gap;
   return found && { found, history };
@@ -140,23 +166,18 @@ function withRule(model: Model, found: Disagreement): Disagreement {
     create: exists && "if that error means an existing key, return false instead",
     remove: isMissing && expected === undefined && "if that error means a missing key, ignore it",
   };
-  const rule = end < model.endsAt && rules[method];
+  const rule = (end < model.endsAt && rules[method]) || sizeAdvice(model, found.call);
   return rule ? { ...found, summary: `${found.summary}; ${rule}` } : found;
 }
 
-/** Facts that may help, although they prove nothing. */
-function remarksOn(finding: Finding, calls: readonly DriverCall[]): string[] {
-  const { message, error, failureKind } = finding;
-  const failed = callBehind(calls, message, error);
-  const stream = lastStreamError(calls);
-  // An assertion's own place is in the suite, but it may wrap an error of the backend.
-  const root = causeChain(error).at(-1);
-  const place = root?.name === "AssertionError" || failed !== undefined ? undefined : placeOf(root);
-  const fault = failureKind === "stray" ? calls.findLast(isFault) : undefined;
-  return [
-    failed && thrownBy(failed).summary,
-    place && `thrown at ${place}`,
-    fault && `the last fault: ${describeHook(fault)}`,
-    stream && !failed && `the change stream's last error: ${thrownBy(stream).summary}`,
-  ].flatMap((remark) => remark || []);
+/** The lowest `maxObjectBytes` that the SDK accepts. */
+const leastObjectBytes = 65_536;
+
+/** Systems report their size limit in any way, even by closing the connection. */
+function sizeAdvice({ calls }: Model, call: DriverCall): string | undefined {
+  const sizeOf = ({ written }: DriverCall): number => written?.[0]?.content?.length ?? 0;
+  const size = sizeOf(call);
+  if (call.method !== "create" || size <= leastObjectBytes) return undefined;
+  if (calls.some((each) => each.reply?.created === true && sizeOf(each) >= size)) return undefined;
+  return `if ${size} bytes are too many for one object, set \`maxObjectBytes\``;
 }

@@ -5,25 +5,13 @@ import { hasResult } from "../../stores/driver-calls/driver-call.ts";
 import { isChange } from "./compare-positions.ts";
 import type { Disagreement } from "./disagreement.ts";
 import type { Model } from "./model.ts";
-import { methodOf, nameOf } from "./words.ts";
+import { methodOf } from "./words.ts";
 
 /** A log is unlikely to be trimmed on purpose while it has fewer records. */
 const fewRecords = 100;
 
 /** A handle that closes sooner after a call has not waited for its stream. */
 const shortestWaitMs = 1_000;
-
-/** Finds a call that has not settled, although its store has been closed since. */
-export function findHang({ calls }: Model): Disagreement | undefined {
-  const call = calls.find(({ handle, end, reply }) => handle && end === Infinity && !reply);
-  if (call === undefined) return undefined;
-  const item = call.written?.length === 1 ? call.written[0] : call.target;
-  const summary = `${methodOf(call)}${item ? ` of ${nameOf(item)}` : ""} did not settle`;
-  // A call that threw may have kept a lock.
-  const before = calls.findLast(({ handle, end }) => handle && end < call.start);
-  const failed = calls.findLast(({ handle, end, thrown }) => handle && thrown && end < call.start);
-  return { rule: "hang", summary, call, evidence: [failed, before] };
-}
 
 /** Finds a position that a handle has returned and its stream has not reached. */
 export function findStall(model: Model): Disagreement | undefined {

@@ -17,6 +17,7 @@ import { manifestFault } from "./manifest-fault.ts";
 import { OpenStores } from "../../stores/open-stores.ts";
 import { CallLog } from "../../stores/timing/call-log.ts";
 import { prove } from "../explain/explain.ts";
+import { findHang } from "../explain/hangs.ts";
 import type { Subject } from "../../subject/subject.ts";
 import { rememberSource, sourceOf } from "../../subject/subject-source.ts";
 import { wrapSubject } from "../../subject/wrap-subject.ts";
@@ -59,8 +60,11 @@ async function openFirstStore(subject: Subject, settings: CheckSettings): Promis
   try {
     const instance = await settleUnlessIdle(stores.openFresh(), timeoutMs);
     if (instance === timedOut) {
-      const slowness = measureSlowness();
-      const why = slowness === undefined ? "" : `; ${slowness}`;
+      const { store, timeMs } = calls.history.position;
+      const hang = store && findHang(store.driverCalls, timeMs);
+      const why = [hang?.summary, measureSlowness()]
+        .map((each) => (each ? `; ${each}` : ""))
+        .join("");
       throw new CannotRunError(`open() did not settle within ${formatDuration(timeoutMs)}${why}`);
     }
     const { name, capabilities } = instance.backend;

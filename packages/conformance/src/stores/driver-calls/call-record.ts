@@ -3,6 +3,7 @@
 import { decodeEnvelope, type ResourceRef } from "@engenho/sdk";
 import { tryReading } from "../history/entry-reference.ts";
 import type { Direction } from "../relay/fault.ts";
+import { CallWaits } from "./call-waits.ts";
 import {
   type CallArguments,
   type DriverCall,
@@ -39,6 +40,7 @@ export class CallRecord {
   readonly calls: DriverCall[] = [];
   /** The last errors and hooks after the comparison has ended. */
   readonly laterCalls: DriverCall[] = [];
+  readonly waits: CallWaits = new CallWaits();
   /** From this time on, the store may have changes that the record lacks. */
   endsAt: number = Infinity;
   /** The calls of a SQL plugin's `connect` and `query` that have not settled. */
@@ -96,9 +98,20 @@ export class CallRecord {
   }
 
   /** Records how a call settles. The caller gets the call's own result or promise. */
-  follow<T>(call: DriverCall, invoke: () => T, capture?: (result: Awaited<T>) => void): T {
+  follow<T>(
+    call: DriverCall,
+    invoke: () => T,
+    capture?: (result: Awaited<T>) => void,
+    signal?: AbortSignal,
+  ): T {
+    const endWait = this.waits.begin(call, signal);
+    const fail = (error: unknown): void => {
+      this.fail(call, error);
+      endWait();
+    };
     const end = (result: Awaited<T>): void => {
       call.end = tick();
+      endWait();
       this.noteWork(call, call.target ?? call.written?.[0]);
       this.capture(call, () => capture?.(result));
     };
@@ -110,10 +123,10 @@ export class CallRecord {
       }
       // A query builder runs once for each `then`, so only its promise is shared.
       const promise = Promise.resolve(answer);
-      promise.then(end, (error: unknown) => this.fail(call, error));
+      promise.then(end, fail);
       return promise as T;
     } catch (error) {
-      this.fail(call, error);
+      fail(error);
       throw error;
     }
   }

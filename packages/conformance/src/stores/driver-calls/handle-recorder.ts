@@ -137,12 +137,14 @@ export class HandleRecorder {
         this.#read("get", { target: { key } }, invoke, signal, (bytes) => ({
           found: [bytes === undefined ? { key } : { key, content: contentOf(bytes) }],
         })),
-      create: (invoke, key, bytes) => {
+      create: (invoke, key, bytes, signal) => {
         const call = this.#start("create", { written: [{ key, content: contentOf(bytes) }] });
-        return this.#record.follow(call, invoke, (created) => (call.reply = { created }));
+        return this.#record.follow(call, invoke, (created) => (call.reply = { created }), signal);
       },
-      remove: (invoke, keys) =>
-        this.#write("remove", { written: keys.map((key) => ({ key })) }, invoke),
+      remove: (invoke, keys, signal) => {
+        const call = this.#start("remove", { written: keys.map((key) => ({ key })) });
+        return this.#record.follow(call, invoke, () => (call.reply = {}), signal);
+      },
       close: (invoke) => this.#close(invoke),
     });
   }
@@ -165,10 +167,15 @@ export class HandleRecorder {
     resultOf?: (result: Awaited<T>) => Pick<DriverCall, "reply" | "found" | "events">,
   ): T {
     const call = this.#start(method, args);
-    const answer = this.#record.follow(call, invoke, (result) => {
-      if (this.#isAbandoned(signal)) call.isVoid = true;
-      else Object.assign(call, resultOf?.(result));
-    });
+    const answer = this.#record.follow(
+      call,
+      invoke,
+      (result) => {
+        if (this.#isAbandoned(signal)) call.isVoid = true;
+        else Object.assign(call, resultOf?.(result));
+      },
+      signal,
+    );
     if (answer instanceof Promise) answer.catch(() => this.#voidIfAbandoned(call, signal));
     return answer;
   }
@@ -188,10 +195,18 @@ export class HandleRecorder {
 
   async #load(invoke: () => Promise<LoadedStore>, signal?: AbortSignal): Promise<LoadedStore> {
     const call = this.#start("load");
-    const loaded = await this.#record.follow(call, invoke, (result) => {
-      const [damaged] = result.damaged ?? [];
-      call.reply = { ...replyOf(result), damage: damaged && `${damaged.where}: ${damaged.reason}` };
-    });
+    const loaded = await this.#record.follow(
+      call,
+      invoke,
+      (result) => {
+        const [damaged] = result.damaged ?? [];
+        call.reply = {
+          ...replyOf(result),
+          damage: damaged && `${damaged.where}: ${damaged.reason}`,
+        };
+      },
+      signal,
+    );
     const entries: unknown = loaded?.entries;
     call.found = [];
     if (Array.isArray(entries)) {
@@ -212,6 +227,7 @@ export class HandleRecorder {
     entries: LoadedStore["entries"],
     signal: AbortSignal | undefined,
   ): AsyncGenerator<LoadedEntry> {
+    const endWait = this.#record.waits.begin(call, signal);
     try {
       for await (const entry of entries) {
         this.#addFound(call, entry);
@@ -224,6 +240,7 @@ export class HandleRecorder {
       this.#record.fail(call, error);
       throw error;
     } finally {
+      endWait();
       this.#voidIfAbandoned(call, signal);
     }
   }
@@ -240,7 +257,7 @@ export class HandleRecorder {
     signal: AbortSignal,
   ): Promise<AsyncIterable<FeedEvent>> {
     const call = this.#start("changes", { argument: from });
-    const stream = await this.#record.follow(call, invoke);
+    const stream = await this.#record.follow(call, invoke, undefined, signal);
     if (typeof stream?.[Symbol.asyncIterator] !== "function") return stream;
     call.events = [];
     const onResult = (result: IteratorResult<FeedEvent>): void =>

@@ -12,6 +12,8 @@ import { rememberResult, suspectOf } from "./suspects.ts";
 /** A point in the history, and the store that was last active then. */
 export interface HistoryPosition {
   readonly time: number;
+  /** The same moment, by `performance.now`. */
+  readonly timeMs: number;
   /** Calls up to this time belong to earlier runs of a property. */
   readonly since?: number | undefined;
   readonly store: StoreHistory | undefined;
@@ -49,7 +51,7 @@ export class CallHistory {
   }
 
   get position(): HistoryPosition {
-    return { time: this.#time, store: this.#lastActive };
+    return { time: this.#time, timeMs: performance.now(), store: this.#lastActive };
   }
 
   /** Advances the clock for an action on this store. */
@@ -99,6 +101,7 @@ export class CallHistory {
     const suspect = suspectOf(errors);
     return {
       time: marked.time,
+      timeMs: marked.timeMs,
       since: marked.since,
       store: (suspect && storesOfResults.get(suspect.entry)) ?? rejecting ?? marked.store,
       suspect: suspect?.isOnlySource === true ? suspect.entry : undefined,

@@ -10,10 +10,17 @@ import { ExcusedTimeout } from "../skip-signal.ts";
 export class LimitError extends AssertionError {
   /** How long the check waited, in milliseconds. */
   readonly limitMs: number;
+  /** Whether the check has no proof that a longer wait would run out too. */
+  readonly mayBeSlow: boolean;
 
-  constructor(message: string, limitMs: number) {
+  constructor(
+    message: string,
+    limitMs: number,
+    { mayBeSlow = false }: { mayBeSlow?: boolean } = {},
+  ) {
     super({ message });
     this.limitMs = limitMs;
+    this.mayBeSlow = mayBeSlow;
   }
 }
 
@@ -77,5 +84,5 @@ export async function withRecoveryTimeout<T>(
 export function hitLimit(message: string, limitMs: number): never {
   const slowness = (currentScope()?.measureSlowness ?? measureSlowness)(limitMs);
   if (slowness !== undefined) throw new ExcusedTimeout(message, slowness);
-  throw new LimitError(`${message} (if it is only slow, raise --timeout)`, limitMs);
+  throw new LimitError(message, limitMs, { mayBeSlow: true });
 }
