@@ -21,11 +21,14 @@ export const vitestPart: readonly string[] = isSoak ? [] : ["--testNamePattern",
 /** How the command's last line starts when those requirements pass. */
 export const partVerdict: string = isSoak ? "Conformant" : "Conformant in what was selected";
 
-/** Rewrites a shell script so that each run of the whole suite runs only those requirements. */
+/**
+ * Rewrites a shell script so that each run of the whole suite runs only those requirements. A smoke
+ * run of a module stays whole, because README shows what it prints.
+ */
 export function withPart(script: string): string {
   const quoted = commandPart.map((word) => ` '${word}'`).join("");
   return script.replace(
-    /^npx conformance (?:\.\/|\w+:|--exec )(?!.*--filter)[^#\n]*/gm,
+    /^npx conformance (?:\.\/(?!.*--smoke)|\w+:|--exec )(?!.*--filter)[^#\n]*/gm,
     (command) => command.trimEnd() + quoted + " ",
   );
 }
