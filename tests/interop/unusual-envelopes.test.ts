@@ -1,8 +1,8 @@
 /** A system that interprets manifests accepts few envelopes, and returns those unchanged too. */
 
-import { encodeEnvelope, type ResourceRef } from "@engenho/sdk";
+import { decodeEnvelope, encodeEnvelope, encodeSnapshot, type ResourceRef } from "@engenho/sdk";
 import { startSystemd } from "@engenho/testbed";
-import { expect, test } from "vitest";
+import { assert, expect, test } from "vitest";
 import * as kube from "../../packages/backend-kube/test/support.ts";
 import * as nomad from "../../packages/backend-nomad/test/support.ts";
 import * as systemd from "../../packages/backend-systemd/test/support.ts";
@@ -54,12 +54,23 @@ test.skipIf(nomad.server === undefined)(
   },
 );
 
-test.skipIf(plane === undefined)("Kubernetes", async () => {
-  const envelopes = variantsOf(kube.refOf, (name) =>
-    kube.json({ apiVersion: "v1", kind: "ConfigMap", metadata: { name } }),
-  );
-  await expectRoundTrip(() => kube.open(plane as NonNullable<typeof plane>), envelopes);
-});
+test.skipIf(plane === undefined)(
+  "Kubernetes, which takes envelopes only in a restore",
+  async () => {
+    const envelopes = variantsOf(kube.refOf, (name) =>
+      kube.json({ apiVersion: "v1", kind: "ConfigMap", metadata: { name, namespace: "default" } }),
+    );
+    assert(plane);
+    const entries = envelopes.map((envelope) => ({ ref: decodeEnvelope(envelope).ref, envelope }));
+    await (await kube.open(plane)).restore(encodeSnapshot(entries));
+    const store = await kube.open(plane);
+    expect(await store.snapshot()).toEqual(encodeSnapshot(entries));
+    const { items } = await store.list("ConfigMap", undefined, "yaml");
+    expect(items.slice(1).map(({ body }) => Buffer.from(body))).toEqual(
+      envelopes.slice(1).map((envelope) => Buffer.from(decodeEnvelope(envelope).payload)),
+    );
+  },
+);
 
 test.skipIf(systemd.problem !== undefined)("systemd", async () => {
   await using machine = await startSystemd();
