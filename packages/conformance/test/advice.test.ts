@@ -145,3 +145,11 @@ test.concurrent("an error for a missing key does not use up the timeout", async 
   expect(text).not.toContain("--timeout");
   expect(report.subjects[0]?.requirements[0]?.message).toMatch(/in \d+ attempts: HTTP 404$/);
 });
+
+test.concurrent("a hang does not get the sentence of the check that met it", async () => {
+  const subject = durable(() => ({ remove: () => new Promise(() => {}) }));
+  const { status, text } = await run(subject, { ids: ["CORE-119"], timeoutMs: 2_000 });
+  expect(status).toBe(1);
+  expect(text).toMatch(/^failed `remove` of .* did not settle\n/);
+  expect(text).not.toContain("violates CORE-119");
+});

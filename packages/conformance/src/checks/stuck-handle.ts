@@ -65,7 +65,7 @@ export async function failIfStuck(
     noteProgress();
   }
   const error = new LimitError(
-    `${problem}: the handle never recovered, although a new one works (EXT-014); ${formatDuration(graceMs)} later, it still rejected with ${errorLine(refusal)}`,
+    `${problem}: the handle never recovered, although a new one works (EXT-014); ${formatDuration(graceMs)} later, it still rejected with ${errorLine(refusal)}; replace its connection, or shorten its pause before it reconnects`,
     limitMs,
   );
   throw bind(attribute(error, "EXT-014"), !isAccepted());

@@ -1,6 +1,7 @@
 /** Decides what the progress lines, the summary and the pages say about one cause. */
 
 import { requirements } from "../requirements/index.ts";
+import { isHangOrError } from "../run/trace/cause-types.ts";
 import { noFaultLine, raceEnding } from "../run/trace/closing-lines.ts";
 import type { RequirementReport, SelectedRequirement } from "../verdict/report.ts";
 import type { FailureGroup } from "./failure-groups.ts";
@@ -43,8 +44,9 @@ function violatedId({ headline, first, others }: FailureGroup): string | undefin
   return failsOwnRule(first) ? first.id : undefined;
 }
 
-/** An error, or a mistake in plain writes, can end a check on any topic. */
+/** A hang, an error, or a mistake in plain writes, can end a check on any topic. */
 function failsOwnRule({ id, failureKind, inSetUp, explanation }: RequirementReport): boolean {
+  if (isHangOrError(explanation?.cause ?? "")) return false;
   const isBroad = requirements.some((each) => each.id === id && each.isBroad === true);
   return failureKind === "assertion" && !inSetUp && !isBroad && !explanation?.replayed;
 }

@@ -122,7 +122,7 @@ export const mistakes = {
   sizeLimit: (): Subject =>
     onObjects((inner) => ({
       async create(key, bytes, signal) {
-        if (bytes.length > 1_000_000) throw new Error("the request was refused");
+        if (bytes.length > 1_000_000) throw new Error("413");
         return await inner.create(key, bytes, signal);
       },
     })),

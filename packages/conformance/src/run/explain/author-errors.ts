@@ -39,7 +39,8 @@ export function callBehind(
   const stacks = new Set(causeChain(error).map(({ stack }) => stack));
   const isQuoted = ({ thrown }: DriverCall): boolean => {
     const reason = BackendError.from(thrown?.error).reason.slice(0, 80);
-    return reason.length > 3 && message.includes(reason);
+    // A short reason, such as a status code, could appear anywhere by chance.
+    return reason.length > 3 ? message.includes(reason) : message.endsWith(`: ${reason}`);
   };
   const failed = failedCalls(calls);
   const isCause = ({ thrown }: DriverCall): boolean =>

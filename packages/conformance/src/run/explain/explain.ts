@@ -9,8 +9,9 @@ import type { StoreHistory } from "../../stores/history/call-history.ts";
 import { causeChain, errorLine } from "../../subject/error-line.ts";
 import type { FailureKind, RequirementReport } from "../../verdict/report.ts";
 import type { Finding } from "../findings.ts";
+import { errorCause, hangCause } from "../trace/cause-types.ts";
 import { noFaultLine, raceEnding } from "../trace/closing-lines.ts";
-import { callBehind, lastStreamError, thrownBy } from "./author-errors.ts";
+import { callBehind, failedCalls, lastStreamError, thrownBy } from "./author-errors.ts";
 import { callLines } from "./call-lines.ts";
 import { firstDisagreement } from "./compare.ts";
 import { type Disagreement, timeOf } from "./disagreement.ts";
@@ -111,8 +112,10 @@ async function explainRecord(
 /** The rule can quote an error, and so a part of a secret. */
 function causeOf({ call, rule }: Disagreement): string {
   // A dead connection holds up whichever method comes next.
-  if (rule === "hang" && call.handle?.isObjectStore === true) return rule;
-  return `${call.method} ${crc32(rule).toString(16)}`;
+  if (rule === "hang")
+    return call.handle?.isObjectStore ? hangCause : `${hangCause} ${call.method}`;
+  const cause = `${call.method} ${crc32(rule).toString(16)}`;
+  return failedCalls([call]).length > 0 ? `${errorCause} ${cause}` : cause;
 }
 
 /** The first wrong result, or else the error, hang, stall or gap that the check ran into. */
