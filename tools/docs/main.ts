@@ -57,7 +57,8 @@ const app = await Application.bootstrap({
   // An implementer reads the required members first. Pages keep the order of `documents`.
   sort: ["required-first", "source-order"],
   sortEntryPoints: false,
-  categoryOrder: [...groupOrder(groups), ...taskOrder],
+  // typedoc has one order for all pages, and "Writing a backend" is both a group and a task.
+  categoryOrder: [...new Set([taskOrder[0], ...groupOrder(groups), ...taskOrder])],
   headings: { readme: false, document: true },
   navigation: { includeFolders: false, includeCategories: true, includeGroups: false },
   highlightLanguages: [
