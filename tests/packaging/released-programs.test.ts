@@ -77,10 +77,7 @@ test("every subcommand and option is there", { timeout }, async () => {
     readFileSync(join(firstRelease, "commands.json"), "utf8"),
   );
   for (const [command, words] of Object.entries(commands)) {
-    const [name, ...subcommand] = command.split(" ");
-    const folder = name === "conformance" ? "conformance" : "backend-fs";
-    const program = join("node_modules/@engenho", folder, "dist/cli/bin.js");
-    const help = await expectToRun("node", [program, ...subcommand, "--help"]);
+    const help = await helpOf(command);
     const offered = [...help.matchAll(/^ {2}(\S+)/gm)].map(([, word]) => word);
     expect(offered, command).toEqual(expect.arrayContaining([...words]));
   }
@@ -94,8 +91,7 @@ test.for(releaseNames.filter((name) => name !== "first"))(
       readFileSync(join(releaseDirectory(release), "commands.json"), "utf8"),
     );
     for (const [command, flags] of Object.entries(commands)) {
-      const [name = "", ...subcommand] = command.split(" ");
-      const help = await expectToRun("node", [programs[name] ?? name, ...subcommand, "--help"]);
+      const help = await helpOf(command);
       expect(help.split(/[\s,]+/), command).toEqual(expect.arrayContaining([...flags]));
     }
   },
@@ -141,11 +137,13 @@ test("the fifth release's list of known failures still covers its bug", { timeou
   await expectToRun("node", [program, "./fifth/programs/known-bug.ts", ...JSON.parse(args)]);
 });
 
-const templates = numberedRecordings(repository).flatMap(({ name, directory }) =>
-  readdirSync(join(directory, "programs")).map((template) => ({ release: name, template })),
-);
+/** By content, so that a template which several releases share runs once. */
+const templates = new Map<string, { release: string; template: string }>();
+for (const { name: release, directory } of numberedRecordings(repository))
+  for (const template of readdirSync(join(directory, "programs")))
+    templates.set(contentOf(join(directory, "programs", template)), { release, template });
 
-test.for(templates)(
+test.for([...templates.values()])(
   "the template $template of the release $release is conformant",
   { timeout },
   async ({ release, template }, { skip }) => {
@@ -176,6 +174,21 @@ test.skipIf(server === undefined)(
     expect(output).toBe(shown);
   },
 );
+
+const helpTexts = new Map<string, string>();
+
+async function helpOf(command: string): Promise<string> {
+  const [name = "", ...subcommand] = command.split(" ");
+  const args = [programs[name] ?? name, ...subcommand, "--help"];
+  const text = helpTexts.get(command) ?? (await expectToRun("node", args));
+  helpTexts.set(command, text);
+  return text;
+}
+
+function contentOf(directory: string): string {
+  const files = readdirSync(directory).toSorted();
+  return JSON.stringify(files.map((file) => [file, readFileSync(join(directory, file), "utf8")]));
+}
 
 /** Returns the command's output. */
 async function expectToRun(file: string, args: readonly string[]): Promise<string> {
