@@ -34,6 +34,15 @@ const seed = process.env["SEED"] ?? (isSoak ? `${Math.floor(Math.random() * 2 **
 
 const setupFiles = [`${import.meta.dirname}/tools/tests/seed-properties.ts`];
 
+/** Tests provoke these on purpose. Their listeners still receive them. */
+const hiddenWarnings = [
+  "ENGENHO_KUBERNETES_KEYS",
+  "ENGENHO_OLD_ETCD",
+  "ENGENHO_SQL_DURABILITY",
+  "ENGENHO_SQL_LOGIN",
+  "ENGENHO_STRAY_COMMIT",
+].map((code) => `--disable-warning=${code}`);
+
 /** For the processes that tests start. */
 const env = {
   // They run from source too.
@@ -227,7 +236,7 @@ function project(root: string, options: ProjectOptions = {}): TestProjectInlineC
       env,
       server: native,
       // The workers already use every core, so parallel garbage collection would not help.
-      execArgv: ["--single-threaded-gc", "--min-semi-space-size=32"],
+      execArgv: ["--single-threaded-gc", "--min-semi-space-size=32", ...hiddenWarnings],
       ...options,
       exclude: ["**/node_modules/**", "**/dist/**", ...slow, ...(options.exclude ?? [])],
     },
