@@ -1,5 +1,5 @@
 import { conformance } from "@engenho/conformance/vitest";
 import subject from "../conformance.ts";
 
-// Quick mode. Without this option, the suite also tests large stores.
+// A minimal run. Without this option, the suite also tests large stores.
 conformance(subject, { strict: true, thoroughSeconds: 1 });

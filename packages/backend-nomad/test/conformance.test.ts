@@ -8,7 +8,7 @@ import { expect, test } from "vitest";
 import { server } from "./support.ts";
 
 const settings = { strict: true, seed: Number(process.env["SEED"]), timeoutMs: 120_000 };
-const size = process.env["SOAK"] === "true" ? {} : { full: false, thoroughSeconds: 0.5 };
+const size = process.env["SOAK"] === "true" ? {} : { quick: true };
 
 test.skipIf(server === undefined)("the server is a real Nomad", () => {
   expect(server?.version).toMatch(/^\d+\.\d+/);

@@ -12,7 +12,7 @@ const pooler = await serverForTests(pgbouncer);
 const settings = {
   seed: Number(process.env["SEED"]),
   timeoutMs: 120_000,
-  ...(!isSoak && { full: false, thoroughSeconds: 0.5 }),
+  quick: !isSoak,
 };
 
 /** What a pooler can affect: other handles, restores, broken connections and a restart. */

@@ -21,5 +21,5 @@ if (server !== undefined)
     strict: true,
     seed: Number(process.env["SEED"]),
     timeoutMs: 120_000,
-    thoroughSeconds: process.env["SOAK"] === "true" ? undefined : 1,
+    quick: process.env["SOAK"] !== "true",
   });

@@ -18,8 +18,8 @@ if (problem === undefined) {
   const { default: units, supervisedSubject: pods } = await import("../conformance.ts");
   const full = process.env["SOAK"] === "true";
   const settings = { seed: Number(process.env["SEED"]), timeoutMs: 120_000, full };
-  const thoroughSeconds = full ? 10 : 0.5;
-  conformance(units, { ...settings, strict: true, thoroughSeconds });
+  const size = full ? { thoroughSeconds: 10 } : { quick: true };
+  conformance(units, { ...settings, strict: true, ...size });
   // This subject is no module's default export, which `strict` demands for the kill tests.
-  conformance(pods, { ...settings, thoroughSeconds });
+  conformance(pods, { ...settings, ...size });
 }
