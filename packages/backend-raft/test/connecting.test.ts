@@ -227,5 +227,5 @@ test("a closed handle leaves no socket that is still connecting", async () => {
   expect(others).toBeGreaterThan(0);
   const options = { endpoints: [`http://127.0.0.1:${port}`], prefix: "test", timeoutMs: 500 };
   expect(await failureOf(createRaftBackend(options))).toMatchObject({ code: "unavailable" });
-  await expect.poll(connecting).toBe(others);
+  await expect.poll(connecting).toBeLessThanOrEqual(others);
 });

@@ -1,5 +1,7 @@
 /** Several handles and several stores on one cluster. */
 
+import { subscribe, unsubscribe } from "node:diagnostics_channel";
+import type { Socket } from "node:net";
 import { etcd, type EtcdCluster, serverForTests, startEtcd } from "@engenho/testbed";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { encodeEnvelope, type StoreBackend } from "@engenho/sdk";
@@ -192,16 +194,20 @@ describe.skipIf(server === undefined)("on one member", () => {
   });
 
   test("a handle has no open connection once close resolves", async () => {
-    const sockets = (): number =>
-      process.getActiveResourcesInfo().filter((name) => name === "TCPSocketWrap").length;
-    const before = sockets();
+    // A count of the process's sockets would include those that earlier tests are still closing.
+    const created: Socket[] = [];
+    const note = (message: unknown) => void created.push((message as { socket: Socket }).socket);
+    subscribe("net.client.socket", note);
+    onTestFinished(() => void unsubscribe("net.client.socket", note));
     const store = await open(cluster, { prefix: "closed" });
     await store.watch("ConfigMap", undefined, "json");
     await store.apply("json", configMap("one"));
-    expect(sockets()).toBeGreaterThan(before);
+    const port = Number(new URL(cluster.endpoints[0] ?? "").port);
+    const own = created.filter(({ remotePort }) => remotePort === port);
+    expect(own).not.toHaveLength(0);
     void valueOf(store, "one").catch(() => {});
     await store.close();
-    expect(sockets()).toBeLessThanOrEqual(before); // other sockets may have closed meanwhile
+    expect(own.filter(({ destroyed }) => !destroyed)).toHaveLength(0);
   });
 
   test("without sync, reads come from memory and show what this handle wrote", async () => {
