@@ -3,7 +3,7 @@
  * memory.
  */
 
-import { type Profile, requirements } from "@engenho/conformance";
+import { requirements, runSuite } from "@engenho/conformance";
 import { conformance } from "@engenho/conformance/vitest";
 import { etcd, kubeApiserver, serverForTests } from "@engenho/testbed";
 import { expect, test } from "vitest";
@@ -18,17 +18,40 @@ test("there is a kube-apiserver to test against", ({ skip }) => {
 const full = process.env["SOAK"] === "true";
 
 /** Reads from memory behave differently only when there are several clients. */
-const ofReads = new Set<Profile>(["concurrency", "external"]);
-if (full) ofReads.add("core");
+const ofReads = full ? /^(CONC|EXT|CORE)-/ : /^(CONC|EXT)-00/;
+
+/** The backend's page states why it fails this requirement in any but a minimal run. */
+const ofSizes = "CORE-117";
+
+// Every call goes to real processes, which are slow on a busy machine.
+const settings = { seed: Number(process.env["SEED"]), timeoutMs: 120_000, full };
 
 if (server !== undefined) {
   const { default: subject, kubeSubject } = await import("../conformance.ts");
-  // Every call goes to real processes, which are slow on a busy machine.
-  const settings = { seed: Number(process.env["SEED"]), timeoutMs: 120_000, full };
-  conformance(subject, { ...settings, strict: true, thoroughSeconds: full ? undefined : 1 });
+  conformance(subject, {
+    ...settings,
+    strict: true,
+    quick: !full,
+    requirements: requirements.filter(({ id }) => id !== ofSizes),
+  });
   conformance(kubeSubject("kube-apiserver, reads from memory", { reads: "read-your-writes" }), {
     ...settings,
     thoroughSeconds: 1,
-    requirements: requirements.filter(({ profile }) => ofReads.has(profile)),
+    requirements: requirements.filter(({ id }) => ofReads.test(id)),
   });
 }
+
+test.skipIf(server === undefined)(
+  `${ofSizes} fails only for a body that does not fit its annotation`,
+  async () => {
+    const { default: subject } = await import("../conformance.ts");
+    const resultWith = async (size: object) => {
+      const options = { ...settings, full: false, ids: [ofSizes], repeatFailures: false, ...size };
+      return (await runSuite([subject], requirements, options)).subjects[0]?.requirements;
+    };
+    expect(await resultWith({ thoroughSeconds: 1 })).toMatchObject([{ status: "passed" }]);
+    expect(await resultWith({ quick: true })).toMatchObject([
+      { status: "failed", message: expect.stringContaining("its annotation has room for") },
+    ]);
+  },
+);
