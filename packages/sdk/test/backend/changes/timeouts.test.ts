@@ -3,7 +3,7 @@
 import { queryObjects } from "node:v8";
 import { BackendError, createBackend, type StoreBackend } from "@engenho/sdk";
 import { ManualClock } from "@engenho/testbed";
-import { beforeEach, expect, test } from "vitest";
+import { beforeEach, expect, test, vi } from "vitest";
 import { PositionWaiters } from "../../../src/backend/changes/position-waiters.ts";
 import { Gate } from "../map-driver.ts";
 import { body, failure, ref } from "../support.ts";
@@ -88,7 +88,11 @@ test("a failed look-up is remembered only while writes are queued", async () => 
   expect(new Set(await Promise.all(writes))).toEqual(new Set(["unknown"]));
   await pass(feedTimeoutMs);
   writes.length = 0;
-  expect(queryObjects(BackendError, { format: "count" })).toBeLessThan(100);
+  // Node warns that this function is experimental.
+  const warning = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
+  const count = queryObjects(BackendError, { format: "count" });
+  warning.mockRestore();
+  expect(count).toBeLessThan(100);
   [driver.sync, driver.at] = [sync, () => {}];
   await close(backend);
 });
