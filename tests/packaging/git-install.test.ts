@@ -145,6 +145,8 @@ describe.skipIf(!redisServer || !realKubectl)("with the Redis example installed"
     redis = await startValkey(redisServer, ["--requirepass", "hunter2"]);
     url = `redis://127.0.0.1:${redis.port}`;
     environment["REDISCLI_AUTH"] = "hunter2";
+    // The tests above cover npx, which takes longer than these commands.
+    environment["PATH"] += delimiter + join(project, "node_modules/.bin");
     // Unpacked by hand: another npm install would build the git dependency again.
     const plugin = join(project, "node_modules/engenho-backend-redis");
     await shell(
@@ -159,27 +161,27 @@ describe.skipIf(!redisServer || !realKubectl)("with the Redis example installed"
 
   test("every command works on it", async () => {
     const store = `${url}/shop`;
-    expect(await shell("npx engenho doctor")).toMatch(/^ok +redis: .*engenho-backend-redis/m);
-    await shell(`npx engenho apply -f ${repository}/examples/shop --store ${store}`);
-    const server = await serve(`npx engenho serve ${store} --port 0`, project, environment);
+    expect(await shell("engenho doctor")).toMatch(/^ok +redis: .*engenho-backend-redis/m);
+    await shell(`engenho apply -f ${repository}/examples/shop --store ${store}`);
+    const server = await serve(`engenho serve ${store} --port 0`, project, environment);
     await server.kubectl("scale", "deployment/web", "-n", "shop", "--replicas=7");
     // The store is shared, so other commands open it while it is served.
-    expect(await shell(`npx engenho get deployments -n shop --store ${store}`)).toContain("0/7");
+    expect(await shell(`engenho get deployments -n shop --store ${store}`)).toContain("0/7");
     await server.stop();
     await shell(`
-      npx engenho copy ${store} ./copy
-      npx engenho diff ${store} ./copy
-      npx engenho snapshot ${store} shop.snapshot
-      npx engenho restore ${url}/restored shop.snapshot
-      npx engenho diff ${url}/restored ./copy`);
+      engenho copy ${store} ./copy
+      engenho diff ${store} ./copy
+      engenho snapshot ${store} shop.snapshot
+      engenho restore ${url}/restored shop.snapshot
+      engenho diff ${url}/restored ./copy`);
   });
 
   test("a cluster file routes to it", async () => {
     const store = { routes: [{ kinds: ["Service"], store: `${url}/routed` }], otherwise: "./rest" };
     const faces = [{ name: "shop", protocol: "kubernetes", store }];
     await writeFile(join(project, "cluster.yaml"), JSON.stringify({ faces }));
-    await shell(`npx engenho apply -f ${repository}/examples/shop --store cluster.yaml`);
-    expect(await shell(`npx engenho get services -n shop --store ${url}/routed`)).toContain("web");
+    await shell(`engenho apply -f ${repository}/examples/shop --store cluster.yaml`);
+    expect(await shell(`engenho get services -n shop --store ${url}/routed`)).toContain("web");
     expect(existsSync(join(project, "rest/Deployment"))).toBe(true);
     expect(existsSync(join(project, "rest/Service"))).toBe(false);
   });
@@ -188,11 +190,11 @@ describe.skipIf(!redisServer || !realKubectl)("with the Redis example installed"
     const before = await keys();
     expect(before).toContain("engenho:shop:entries");
     const output = await shell(
-      `npx conformance ${url}/shop ${commandPart.map((word) => `'${word}'`).join(" ")}`,
+      `conformance ${url}/shop ${commandPart.map((word) => `'${word}'`).join(" ")}`,
     );
     // The example's own test runs more requirements.
     expect(output).toContain(`${partVerdict}: redis://`);
     expect(await keys()).toEqual(before);
-    await shell(`npx engenho diff ${url}/shop ./copy`);
+    await shell(`engenho diff ${url}/shop ./copy`);
   });
 });

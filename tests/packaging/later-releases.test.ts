@@ -1,6 +1,6 @@
 /**
- * Publishes a release, a patch and a minor release to a local registry. After each, a new project
- * works, and so does a project of the first release that takes a part of the update.
+ * Publishes a release, a patch and, in the soak, a minor release to a local registry. After each, a
+ * new project works, and so does a project of the first release that takes a part of the update.
  */
 
 import {
@@ -74,7 +74,7 @@ describe("the first release", () => {
 describe.for([
   // The changeset names the suite, but `init` also needs an SDK of the same version.
   { bump: "patch", changed: "conformance", updated: "sdk" },
-  { bump: "minor", changed: "sdk", updated: "backend-fs" },
+  ...(isSoak ? [{ bump: "minor", changed: "sdk", updated: "backend-fs" }] : []),
 ])("a $bump release of $changed", ({ bump, changed, updated }) => {
   test("gives all packages the next version, and publishes them", async () => {
     const [major, minor = 0, patch = 0] = currentVersion().split(".").map(Number);

@@ -13,7 +13,6 @@ import {
   serverForTests,
   startMysql,
   startPostgres,
-  suiteShare,
 } from "@engenho/testbed";
 import { afterAll, beforeAll, expect, inject, test } from "vitest";
 import { numberedRecordings } from "../../tools/release/recordings.ts";
@@ -24,17 +23,21 @@ import {
   releaseDirectory,
   releaseNames,
 } from "./released-project.ts";
-import { quickMode } from "./suite-part.ts";
+import { partWith, quickMode } from "./suite-part.ts";
 
 const repository = join(import.meta.dirname, "../..");
 const server = await serverForTests(etcd);
 const mysqlServer = await serverForTests(mysql);
 const postgresServer = await serverForTests(postgres);
-/** Starts the server of a template that needs one. Undefined if that server is missing. */
-const sqlServers: Record<string, (() => Promise<Mysql | Postgres>) | undefined> = {
-  sql: mysqlServer && (() => startMysql(mysqlServer)),
-  postgres: postgresServer && (() => startPostgres(postgresServer)),
+/** For the templates that need a server. Undefined if that server is missing. */
+const databases: Record<string, Mysql | Postgres | undefined> = {
+  sql: mysqlServer && (await startMysql(mysqlServer)),
+  postgres: postgresServer && (await startPostgres(postgresServer)),
 };
+afterAll(async () => {
+  for (const database of Object.values(databases)) await database?.close();
+});
+
 /** These tests run whole suites while other tests use the same cores. */
 const timeout = 600_000;
 
@@ -103,14 +106,19 @@ test("the backends are conformant", { timeout }, async () => {
   const subjects = examples.map((name) => `examples/${name}/conformance.ts`);
   // Of the durability profile, one requirement for each subject hook is enough.
   const forHooks = "DUR-0(02|03|12)";
-  const selection = [...suiteShare(forHooks), "--skip", `/^(?!${forHooks})DUR-/`];
+  const selection = [...partWith(forHooks), "--skip", `/^(?!${forHooks})DUR-/`];
   await expectToRun("node", [program, ...subjects, "--timeout=120", "--lives=1", ...selection]);
 });
 
 test.for([
   [
     "plugin",
-    ["sqlite:./shop.db", "--backend", "sqlite=./third/programs/plugin.ts", ...suiteShare()],
+    [
+      "sqlite:./shop.db",
+      "--backend",
+      "sqlite=./third/programs/plugin.ts",
+      ...partWith("DUR-00[23]"),
+    ],
   ],
   ["subject", ["./third/programs/sqlite-subject.ts", "--filter", "/^(DUR|EXT)-/"]],
   ["driver program", ["--exec", "python3 third/programs/driver.py", "--filter", "/-00[1-4]/"]],
@@ -122,13 +130,13 @@ test.for([
 test("the fourth release's withPolling driver is conformant", { timeout }, async () => {
   const program = "node_modules/@engenho/conformance/dist/cli/bin.js";
   const subject = ["sqlite:./polled.db", "--backend", "sqlite=./fourth/programs/plugin.ts"];
-  await expectToRun("node", [program, ...subject, ...suiteShare(), ...quickMode]);
+  await expectToRun("node", [program, ...subject, ...partWith("EXT-0(0.|17)"), ...quickMode]);
 });
 
 test("the fifth release's batchWrites driver is conformant", { timeout }, async () => {
   const program = "node_modules/@engenho/conformance/dist/cli/bin.js";
   const subject = ["my-backend:./batched.db", "--backend", "my-backend=./fifth/programs/plugin.ts"];
-  await expectToRun("node", [program, ...subject, ...suiteShare(), ...quickMode]);
+  await expectToRun("node", [program, ...subject, ...partWith("CONC-0(01|13|17)"), ...quickMode]);
 });
 
 test("the fifth release's list of known failures still covers its bug", { timeout }, async () => {
@@ -147,8 +155,8 @@ test.for([...templates.values()])(
   "the template $template of the release $release is conformant",
   { timeout },
   async ({ release, template }, { skip }) => {
-    if (template in sqlServers && sqlServers[template] === undefined) skip();
-    await using database = await sqlServers[template]?.();
+    const database = databases[template];
+    if (template in databases && database === undefined) skip();
     const address =
       database?.address.replace(/^\w+/, "my-backend") ?? `my-backend:./${release}-${template}`;
     const program = "node_modules/@engenho/conformance/dist/cli/bin.js";

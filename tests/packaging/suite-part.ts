@@ -10,7 +10,12 @@ const isSoak = process.env["SOAK"] === "true";
 const part = "CORE-(00[1-5]|04[0-2]|061|10[02])";
 
 /** For the `conformance` command. */
-export const commandPart: readonly string[] = isSoak ? [] : ["--filter", `/${part}/`];
+export const commandPart: readonly string[] = partWith();
+
+/** @param more Patterns of the ids for which a test exists. */
+export function partWith(...more: readonly string[]): readonly string[] {
+  return isSoak ? [] : ["--filter", `/${[part, ...more].join("|")}/`];
+}
 
 /** For the `conformance` command: every requirement, but only small stores. */
 export const quickMode: readonly string[] = isSoak ? [] : ["--lives=1"];

@@ -11,7 +11,7 @@ import { expectCommandsToWork } from "../platforms/directory-commands.ts";
 import type { CommandResult } from "../run-command.ts";
 import { codeBlocks } from "./code-blocks.ts";
 import { installTarballs } from "./install-tarballs.ts";
-import { quickMode } from "./suite-part.ts";
+import { partWith, quickMode } from "./suite-part.ts";
 import { Wine } from "./wine.ts";
 
 const place = mkdtempSync(join(tmpdir(), "engenho-windows-"));
@@ -20,12 +20,6 @@ const wine = new Wine(place);
 const engenhoBin = "node_modules/@engenho/cli/dist/bin.js";
 // Only for a run that hangs. The suite has its own limits.
 const timeout = 1_800_000;
-const isSoak = process.env["SOAK"] === "true";
-
-/** A process takes many seconds to start under Wine, so only the soak runs the whole suite. */
-function part(killTests: string): readonly string[] {
-  return isSoak ? [] : ["--filter", `/CORE-(00[1-5]|04[0-2]|061|10[02])|${killTests}/`];
-}
 
 function engenho(...args: readonly string[]): Promise<CommandResult> {
   return wine.node([engenhoBin, ...args], project).result;
@@ -56,7 +50,7 @@ test("the tutorial's SQLite backend is conformant, with its kill tests", { timeo
     "--backend",
     String.raw`sqlite=.\plugin.ts`,
     ...quickMode,
-    ...part("DUR-00[12]"),
+    ...partWith("DUR-00[12]"),
     "--workers=2",
     "--report",
     "reports",
@@ -90,7 +84,7 @@ test("a directory is conformant", async () => {
     String.raw`.\suite`,
     ...quickMode,
     "--workers=1",
-    ...part("DUR-001"),
+    ...partWith("DUR-001"),
   );
   expect(code, output).toBe(0);
 });

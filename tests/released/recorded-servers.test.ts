@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { openStore } from "@engenho/cli";
 import { createEtcdFace } from "@engenho/etcd-face";
 import { mysql, postgres, serverForTests, startMysql, startPostgres } from "@engenho/testbed";
-import { assert, describe, expect, test } from "vitest";
+import { afterAll, assert, describe, expect, test } from "vitest";
 import { Client } from "../../packages/etcd-face/test/client.ts";
 import { numberedRecordings } from "../../tools/release/recordings.ts";
 import { expectSnapshot, expectWholeAndWritable, readData } from "./recorded-data.ts";
@@ -15,15 +15,17 @@ const repository = join(import.meta.dirname, "../..");
 const mysqlServer = await serverForTests(mysql);
 const postgresServer = await serverForTests(postgres);
 
+const tables = mysqlServer && (await startMysql(mysqlServer));
+afterAll(() => tables?.close());
+
 describe.for(numberedRecordings(repository))("the release $name", ({ directory }) => {
   test.skipIf(!mysqlServer)("its SQL tables open with its template and today's", async () => {
     const { dump, snapshot } = readData(directory, "sql");
-    assert(mysqlServer);
-    await using database = await startMysql(mysqlServer);
-    const address = database.address.replace(/^\w+/, "my-backend");
+    assert(tables);
+    const address = tables.address.replace(/^\w+/, "my-backend");
     const current = join(repository, "packages/conformance/templates/sql/src");
     for (const template of [join(directory, "programs/sql"), current]) {
-      await database.sql(`DROP DATABASE shop; CREATE DATABASE shop; ${dump}`);
+      await tables.sql(`DROP DATABASE shop; CREATE DATABASE shop; ${dump}`);
       const backends = [`my-backend=${template}/plugin.ts`];
       await expectWholeAndWritable(() => openStore(address, { backends, create: false }), snapshot);
     }

@@ -31,7 +31,9 @@ test.concurrent.each([
   [{ isExclusive: true, hasEndpoint: true }, [...onAnyServer, "CORE-120", "CONC-015"]],
   [{ isExclusive: true }, [...onAnyServer, "CORE-120"]],
 ])("a correct driver with %j passes", async (options, ids) => {
-  const results = await resultsOf(remoteSubject(options), ids);
+  const results = await resultsOf(remoteSubject(options), ids, {
+    quick: process.env["SOAK"] !== "true",
+  });
   expect(new Map(results.map(({ id, status, message }) => [id, message ?? status]))).toEqual(
     new Map(ids.map((id) => [id, "passed"])),
   );
