@@ -43,10 +43,12 @@ const hiddenWarnings = [
   "ENGENHO_STRAY_COMMIT",
 ].map((code) => `--disable-warning=${code}`);
 
+const fromSource = { NODE_OPTIONS: "--conditions=@engenho/source" };
+
 /** For the processes that tests start. */
 const env = {
-  // They run from source too.
-  NODE_OPTIONS: "--conditions=@engenho/source",
+  // A task that has just built the packages sets BUILT, because they start twice as fast.
+  ...(process.env["BUILT"] !== "true" && fromSource),
   SEED: seed,
   // etcd and kube-apiserver begin with small heaps, which Go would collect all the time.
   GOGC: "300",
@@ -92,7 +94,13 @@ const projects: readonly TestProjectInlineConfiguration[] = [
   }),
   // These run whole suites. In a shared process, the suite's code is compiled only once. With
   // coverage, such a process becomes so slow after a few files that checks fail.
-  project("packages/conformance", { testTimeout: hangsMs, isolate: measuresCoverage }),
+  project("packages/conformance", {
+    testTimeout: hangsMs,
+    isolate: measuresCoverage,
+    // Many fixtures import private modules.
+    env: { ...env, ...fromSource },
+    setupFiles: [`${import.meta.dirname}/tools/tests/expect-idle.ts`],
+  }),
   ...sharingProcesses("packages/backend-fs", {
     // These files mock modules, or fake timers before a module loads.
     isolated: ["command", "external-writes", "fake-timers", "many", "replaced-lock", "threads"],
@@ -122,7 +130,7 @@ const projects: readonly TestProjectInlineConfiguration[] = [
   project("packages/backend-systemd", onSystemd),
   onCurrentSystemd("packages/backend-systemd", {
     ...onSystemd,
-    include: [isSoak ? "test/*.test.ts" : "test/{pods,pod-runtime,slow-start}.test.ts"],
+    include: [isSoak ? "test/*.test.ts" : "test/{pods,pod-runtime}.test.ts"],
     // Only the host's release has docker.
     exclude: ["test/docker.test.ts"],
   }),

@@ -2,6 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { conformanceBin, engenhoBin } from "@engenho/testbed";
 import { expect, test } from "vitest";
 import { runOrThrow } from "../../tools/workspace/run-or-throw.ts";
 
@@ -14,14 +15,14 @@ function flagsIn(text: string): ReadonlySet<string> {
 test.for([
   {
     page: "command.md",
-    program: "packages/cli/src/bin.ts",
+    program: engenhoBin,
     // `engenho test --help` is the suite's help.
     subcommand: /(?<=^ {2}engenho )(?!test )[a-z]+/gm,
     flagOfSubcommand: "--exact",
   },
   {
     page: "suite.md",
-    program: "packages/conformance/src/cli/bin.ts",
+    program: conformanceBin,
     subcommand: /(?<=^Subcommands.*\n(?: .*\n)* {2})[a-z]+/gm,
     flagOfSubcommand: "--language",
   },

@@ -3,7 +3,14 @@
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { etcd, kubeApiserver, nomad, postgres, serverForTests } from "@engenho/testbed";
+import {
+  conformanceBin,
+  etcd,
+  kubeApiserver,
+  nomad,
+  postgres,
+  serverForTests,
+} from "@engenho/testbed";
 import { expect, onTestFinished, test } from "vitest";
 import { problem as noSystemd } from "../../packages/backend-systemd/test/support.ts";
 import type { InteropReport } from "../../packages/conformance/src/interop/interop-report.ts";
@@ -37,13 +44,7 @@ test.skipIf(!canRun)("snapshots are identical between backends that share a kind
   const directory = await mkdtemp(join(tmpdir(), "engenho-interop-"));
   onTestFinished(() => rm(directory, { recursive: true }));
   const subjects = await Promise.all(backends.map((name) => writeSubject(directory, name)));
-  const args = [
-    "packages/conformance/src/cli/bin.ts",
-    "interop",
-    ...subjects,
-    "--report",
-    directory,
-  ];
+  const args = [conformanceBin, "interop", ...subjects, "--report", directory];
   const { code, output } = await runCommand(process.execPath, args, repository);
   expect(code, output).toBe(0);
 

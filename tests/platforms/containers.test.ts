@@ -5,12 +5,11 @@ import { once } from "node:events";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { conformanceBin, engenhoBin } from "@engenho/testbed";
 import { afterAll, expect, onTestFinished, test } from "vitest";
 import { type CommandResult, runCommand } from "../run-command.ts";
 
 const packages = join(import.meta.dirname, "../../packages");
-const engenho = join(packages, "cli/src/bin.ts");
-const conformance = join(packages, "conformance/src/cli/bin.ts");
 const inMemory = join(packages, "conformance/subjects/in-memory.ts");
 
 /** Arguments of unshare(1) that make its program PID 1. */
@@ -24,7 +23,7 @@ function node(args: readonly string[], variables: object = {}): Promise<CommandR
 }
 
 test("as PID 1, engenho ends on SIGTERM while it waits for input", async () => {
-  const command = [process.execPath, engenho, "apply", "-f", "-", "--store", "memory:"];
+  const command = [process.execPath, engenhoBin, "apply", "-f", "-", "--store", "memory:"];
   const unshare = spawn("unshare", [...asFirstProcess, ...command], { cwd: directory });
   onTestFinished(() => void unshare.kill("SIGKILL"));
   const closed = once(unshare, "close");
@@ -49,7 +48,7 @@ test("as PID 1, the suite ends when a subject blocks the event loop", async () =
 
 test("without a writable TMPDIR, the suite says what it needs", async () => {
   const variables = { TMPDIR: "/proc", TSX_DISABLE_CACHE: "1" };
-  const { code, output } = await node([conformance, inMemory], variables);
+  const { code, output } = await node([conformanceBin, inMemory], variables);
   expect(output).toContain("set TMPDIR to a writable directory");
   expect(code).toBe(2);
 });
@@ -70,15 +69,15 @@ test("with a low limit on open files, the result is inconclusive", async () => {
       return subject.open(context);
     } };`;
   writeFileSync(join(directory, "hungry.mjs"), source);
-  const command = [process.execPath, conformance, "./hungry.mjs", "--filter", "CORE-001"];
+  const command = [process.execPath, conformanceBin, "./hungry.mjs", "--filter", "CORE-001"];
   const { code, output } = await runCommand("prlimit", ["--nofile=256", ...command], directory);
   expect(output).toContain("run ulimit -n 1024");
   expect(code).toBe(2);
 });
 
 test.each([
-  { program: engenho, runtime: "Bun" },
-  { program: conformance, runtime: "Deno" },
+  { program: engenhoBin, runtime: "Bun" },
+  { program: conformanceBin, runtime: "Deno" },
 ])("a runtime that calls itself $runtime is refused in one line", async ({ program, runtime }) => {
   const claim = `data:text/javascript,process.versions.${runtime.toLowerCase()} = "1"`;
   const { code, output } = await node(["--import", claim, program, "--help"]);

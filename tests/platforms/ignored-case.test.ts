@@ -2,11 +2,11 @@
 
 import { mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { suiteShare } from "@engenho/testbed";
+import { conformanceBin, engenhoBin } from "@engenho/testbed";
 import { expect, test } from "vitest";
 import { mountFilesystem } from "../../packages/backend-fs/test/mounted-filesystem.ts";
 import { realKubectl, serve } from "../packaging/serve.ts";
-import { quickMode } from "../packaging/suite-part.ts";
+import { partWith, quickMode } from "../packaging/suite-part.ts";
 import { runCommand } from "../run-command.ts";
 
 const repository = join(import.meta.dirname, "../..");
@@ -16,9 +16,8 @@ const timeout = 1_800_000;
 
 test("a directory passes the suite", { timeout }, async ({ skip }) => {
   const disk = await mountFilesystem("ntfs", skip);
-  const program = join(repository, "packages/conformance/src/cli/bin.ts");
   const ofNames = ["CORE-03[0-9]", "CORE-10[16]", "CORE-119"];
-  const args = [program, "./", ...quickMode, ...suiteShare(...ofNames), "--workers=2"];
+  const args = [conformanceBin, "./", ...quickMode, ...partWith(...ofNames), "--workers=2"];
   // CI=true would make the suite run at full size.
   const environment = { ...process.env, CI: undefined };
   const { code, output } = await runCommand(process.execPath, args, disk, environment, timeout);
@@ -32,7 +31,7 @@ test.skipIf(!realKubectl)("README's serve command works", async ({ skip }) => {
   const readme = readFileSync(join(repository, "README.md"), "utf8");
   const args = /^npm run engenho -- (serve [^#\n]*)/m.exec(readme)?.[1] ?? "missing";
   const withExamples = args.replace("examples/", `${repository}/examples/`);
-  const command = `${process.execPath} ${repository}/packages/cli/src/bin.ts ${withExamples}`;
+  const command = `${process.execPath} ${engenhoBin} ${withExamples}`;
   const server = await serve(`${command} --port 0`, clone, process.env);
   await server.kubectl("create", "clusterrole", "system:Aux", "--verb=get", "--resource=pods");
   await server.kubectl("create", "clusterrole", "system:aux", "--verb=get", "--resource=pods");

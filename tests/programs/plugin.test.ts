@@ -2,10 +2,11 @@
 
 import { existsSync, mkdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
+import { engenhoBin } from "@engenho/testbed";
 import { expect, test } from "vitest";
 import { realKubectl, serve } from "../packaging/serve.ts";
 import { runCommand } from "../run-command.ts";
-import { engenhoBin, exclusiveExample, repository, temporaryDirectory } from "./support.ts";
+import { exclusiveExample, repository, temporaryDirectory } from "./support.ts";
 
 /** A project whose `bin` has the Python example as the plugin for `py:`. */
 function project(pathEntry: (directory: string) => string) {

@@ -1,16 +1,16 @@
-/** The example driver programs, and the two commands, run from source. */
+/** The example driver programs, and the two commands. */
 
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { conformanceBin } from "@engenho/testbed";
 import { onTestFinished } from "vitest";
 import { type CommandResult, runCommand } from "../run-command.ts";
 
 export const repository = join(import.meta.dirname, "../..");
 export const exclusiveExample = join(repository, "packages/conformance/templates/python/driver.py");
 export const sharedExample = join(repository, "examples/driver-programs/shared.py");
-export const engenhoBin = join(repository, "packages/cli/src/bin.ts");
 
 /**
  * The interpreter itself. A version manager's shim would add a shell script to each of a thousand
@@ -27,11 +27,10 @@ export function temporaryDirectory(): string {
 }
 
 export function conformance(cwd: string, ...args: readonly string[]): Promise<CommandResult> {
-  const bin = join(repository, "packages/conformance/src/cli/bin.ts");
   const environment = {
     ...process.env,
     CI: undefined,
     XDG_CACHE_HOME: cwd,
   };
-  return runCommand(process.execPath, [bin, ...args], cwd, environment, 1_500_000);
+  return runCommand(process.execPath, [conformanceBin, ...args], cwd, environment, 1_500_000);
 }

@@ -170,7 +170,10 @@ function quickTests() {
  * @returns {Stages}
  */
 function tests(passedArguments) {
-  const selected = [[build], isLinux ? [servers] : [], [testFiles(passedArguments)]];
+  // Coverage counts only the sources.
+  const environment = { BUILT: String(!passedArguments.includes("--coverage")) };
+  const files = { ...testFiles(passedArguments), environment };
+  const selected = [[build], isLinux ? [servers] : [], [files]];
   if (passedArguments.length > 0) return selected;
   if (!isCi) return quickTests();
   return isLinux ? [checks(), ...selected] : [checks(), [build], ...quickTests()];
@@ -274,7 +277,7 @@ export const tasks = {
       {
         name: "tests at full size",
         command: vitest(),
-        environment: { CI: "true", SOAK: "true" },
+        environment: { BUILT: "true", CI: "true", SOAK: "true" },
         live: true,
       },
     ],

@@ -5,10 +5,10 @@ import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pluginSubject, type Report, requirements, runSuite } from "@engenho/conformance";
+import { conformanceBin } from "@engenho/testbed";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { type Database, isSoak, onMysql, systems } from "./support.ts";
 
-const command = join(import.meta.dirname, "../../../packages/conformance/src/cli/bin.ts");
 const flags = [
   `--backend=mysql=${join(import.meta.dirname, "../src/plugin.ts")}`,
   `--backend=postgres=${join(import.meta.dirname, "postgres-plugin.ts")}`,
@@ -26,7 +26,7 @@ for (const { name, plugin, server, start } of isSoak ? systems : [onMysql]) {
     test("every requirement passes, including broken connections and a rollback", async () => {
       const directory = await mkdtemp(join(tmpdir(), "mysql-example-"));
       onTestFinished(() => rm(directory, { recursive: true }));
-      const args = [command, database.address, ...flags, "--report", directory];
+      const args = [conformanceBin, database.address, ...flags, "--report", directory];
       const env = { ...process.env, XDG_CACHE_HOME: directory };
       const failure = await new Promise((resolve) => {
         execFile(process.execPath, args, { env }, (error, out, err) => resolve(error && out + err));

@@ -5,7 +5,7 @@ import { cp, mkdtemp, readFile, rm, symlink, writeFile } from "node:fs/promises"
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pluginSubject, type Report, requirements, runSuite } from "@engenho/conformance";
-import { serverForTests, startValkey, suiteShare, valkey } from "@engenho/testbed";
+import { conformanceBin, serverForTests, startValkey, suiteShare, valkey } from "@engenho/testbed";
 import { afterAll, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { plugin } from "../src/plugin.ts";
 
@@ -15,7 +15,6 @@ afterAll(() => running?.close());
 
 const address = `redis://127.0.0.1:${running?.port}/shop`;
 const example = join(import.meta.dirname, "..");
-const command = join(example, "../../packages/conformance/src/cli/bin.ts");
 
 let directory = "";
 beforeEach(async () => {
@@ -26,7 +25,7 @@ beforeEach(async () => {
 /** Returns the exit status, and the id, status and message of each result that is not a pass. */
 async function conformance(source: string, ...options: string[]) {
   const backend = `redis=${join(source, "plugin.ts")}`;
-  const args = [command, address, "--backend", backend, "--report", directory, "--no-full"];
+  const args = [conformanceBin, address, "--backend", backend, "--report", directory, "--no-full"];
   const env = { ...process.env, XDG_CACHE_HOME: directory };
   const status = await new Promise((resolve) => {
     execFile(process.execPath, [...args, "--timeout", "120", ...options], { env }, (error) =>
@@ -44,7 +43,7 @@ async function conformance(source: string, ...options: string[]) {
 
 // The command has its own timeout for a store that makes no progress.
 describe.skipIf(running === undefined)("on a real server", { timeout: 0 }, () => {
-  test("the plugin passes at the default size, including broken connections", async () => {
+  test("the plugin passes, including broken connections", async () => {
     const onBrokenConnections = [
       "CORE-026",
       "CONC-014",
@@ -55,7 +54,8 @@ describe.skipIf(running === undefined)("on a real server", { timeout: 0 }, () =>
       "EXT-021",
     ];
     const share = suiteShare(...onBrokenConnections);
-    const { status, passed, others } = await conformance(join(example, "src"), ...share);
+    const size = process.env["SOAK"] === "true" ? [] : ["--quick"];
+    const { status, passed, others } = await conformance(join(example, "src"), ...size, ...share);
     expect(others.map(({ id, message }) => `${id} ${message}`)).toEqual([]);
     expect(passed).toEqual(expect.arrayContaining(onBrokenConnections));
     expect(status).toBe(0);

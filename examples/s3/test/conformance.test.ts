@@ -5,11 +5,9 @@ import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Report } from "@engenho/conformance";
-import { suiteShare } from "@engenho/testbed";
+import { conformanceBin, suiteShare } from "@engenho/testbed";
 import { expect, onTestFinished, test } from "vitest";
 import { addressOf, backendFlags, environment, running } from "./server.ts";
-
-const command = join(import.meta.dirname, "../../../packages/conformance/src/cli/bin.ts");
 
 /** Each makes thousands of requests, so only the soak runs them, and uses large stores. */
 const longest = [
@@ -43,7 +41,7 @@ test.skipIf(running === undefined)(
     const directory = await mkdtemp(join(tmpdir(), "s3-example-"));
     onTestFinished(() => rm(directory, { recursive: true }));
     const address = `${addressOf("shop")}&poll=250ms`;
-    const args = [command, address, ...backendFlags, ...size, "--timeout=120"];
+    const args = [conformanceBin, address, ...backendFlags, ...size, "--timeout=120"];
     const env = { ...environment, XDG_CACHE_HOME: directory };
     const { status, output } = await new Promise<{ status: unknown; output: string }>((resolve) => {
       execFile(process.execPath, [...args, "--report", directory], { env }, (error, out, err) =>

@@ -8,6 +8,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pipeline } from "node:stream";
 import { promisify } from "node:util";
+import { conformanceBin } from "@engenho/testbed";
 import { expect, onTestFinished, test } from "vitest";
 import { plugin } from "../src/index.ts";
 import { startProxy } from "./proxy.ts";
@@ -86,14 +87,13 @@ test.skipIf(server === undefined)(
 
     const reports = await mkdtemp(join(tmpdir(), "engenho-nomad-"));
     onTestFinished(() => rm(reports, { recursive: true }));
-    const command = join(import.meta.dirname, "../../conformance/src/cli/bin.ts");
     // These need the plugin's manifests, its copy as a crash image, and its truncation.
     const filter = "/^(CORE-001|CORE-102|DUR-012|EXT-001)$/";
     const address = box.cluster.address.replace("http", "nomad");
     const { stdout } = await promisify(execFile)(
       process.execPath,
       [
-        command,
+        conformanceBin,
         address,
         "--filter",
         filter,

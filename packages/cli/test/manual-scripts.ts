@@ -2,13 +2,14 @@
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { binFlags } from "@engenho/testbed";
 import { bin } from "./support.ts";
 
 export const repository: string = join(import.meta.dirname, "../../..");
 
 /** A program that runs the command from source. */
 export const engenhoScript: string = `#!/bin/sh
-exec '${process.execPath}' --conditions=@engenho/source '${bin}' "$@"
+exec '${process.execPath}' ${binFlags.join(" ")} '${bin}' "$@"
 `;
 
 /** Returns the one shell block that contains this text. */

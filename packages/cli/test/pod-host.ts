@@ -5,7 +5,7 @@
 
 import { symlink, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { type FoundServer, startSystemd, type SystemdMachine } from "@engenho/testbed";
+import { binFlags, type FoundServer, startSystemd, type SystemdMachine } from "@engenho/testbed";
 import { onTestFinished, vi } from "vitest";
 import { bin } from "./support.ts";
 
@@ -103,7 +103,7 @@ export class PodHost {
     await this.run(`mkdir ${programs}`);
     for (const { name, path } of this.#servers)
       await symlink(path, join(this.#machine.root, programs, name));
-    const script = `#!/bin/sh\nexec "${process.execPath}" --conditions=@engenho/source "${bin}" "$@"\n`;
+    const script = `#!/bin/sh\nexec "${process.execPath}" ${binFlags.join(" ")} "${bin}" "$@"\n`;
     await writeFile(join(this.#machine.root, programs, "engenho"), script, { mode: 0o755 });
   }
 }

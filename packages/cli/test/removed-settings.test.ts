@@ -6,7 +6,13 @@
 import fs from "node:fs";
 import { dirname, join } from "node:path";
 import { createInMemoryBackend } from "@engenho/sdk";
-import { startSystemd, type SystemdMachine, systemdProblem } from "@engenho/testbed";
+import {
+  binFlags,
+  engenhoBin,
+  startSystemd,
+  type SystemdMachine,
+  systemdProblem,
+} from "@engenho/testbed";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 
 const problem = await systemdProblem({ current: true });
@@ -23,8 +29,7 @@ beforeAll(async () => {
 afterAll(() => machine?.close());
 
 function engenho(...words: readonly string[]) {
-  const bin = join(repository, "packages/cli/src/bin.ts");
-  const command = [process.execPath, "--conditions=@engenho/source", bin, ...words];
+  const command = [process.execPath, ...binFlags, engenhoBin, ...words];
   return machine.run("env", "--chdir=/tmp", "ENGENHO_STORE=systemd:", ...command);
 }
 

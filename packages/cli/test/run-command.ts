@@ -1,7 +1,7 @@
 /** Runs the command in a process of its own. */
 
 import { execFile } from "node:child_process";
-import { join } from "node:path";
+import { engenhoBin } from "@engenho/testbed";
 
 interface RunOptions {
   readonly cwd?: string;
@@ -14,7 +14,7 @@ export function runCommand(
   args: readonly string[],
   { cwd = import.meta.dirname, environment, bare }: RunOptions = {},
 ): Promise<{ readonly status: unknown; readonly output: string }> {
-  const program = bare ? [] : [join(import.meta.dirname, "../src/bin.ts")];
+  const program = bare ? [] : [engenhoBin];
   const env = { ...process.env, ...environment };
   return new Promise((resolve) => {
     execFile(process.execPath, [...program, ...args], { cwd, env }, (error, stdout, stderr) =>

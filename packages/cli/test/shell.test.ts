@@ -2,7 +2,8 @@
 
 import { execFileSync, spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { dirname } from "node:path";
+import { engenhoBin } from "@engenho/testbed";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { withProgress } from "../src/terminal/progress.ts";
 import { engenho, fileWith } from "./support.ts";
@@ -59,13 +60,7 @@ test.each([
     `import { createInMemoryBackend } from ${JSON.stringify(sdk)};
     export default { name: "mine", open: async () => Object.assign(await createInMemoryBackend(), ${changes}) };`,
   );
-  const args = [
-    join(import.meta.dirname, "../src/bin.ts"),
-    "test",
-    subject,
-    "--filter",
-    "CORE-051",
-  ];
+  const args = [engenhoBin, "test", subject, "--filter", "CORE-051"];
   const { status, output } = spawnSync(process.execPath, args, { encoding: "utf8" });
   expect(status, output.join("")).toBe(expected);
 });
@@ -77,7 +72,7 @@ test.for([
   { args: ["./missing.ts"], expected: 1 },
   { args: ["--", "./missing.ts"], expected: 1 },
 ])("engenho test $args exits with $expected", ({ args, expected }) => {
-  const command = [join(import.meta.dirname, "../src/bin.ts"), "test", ...args];
+  const command = [engenhoBin, "test", ...args];
   const { status, stderr } = spawnSync(process.execPath, command, { encoding: "utf8" });
   expect(status, stderr).toBe(expected);
 });
@@ -85,10 +80,7 @@ test.for([
 test("engenho test removes no file if it refuses a cluster file", async () => {
   const report = await fileWith("conformance.xml", "<testsuites/>");
   const args = ["test", await fileWith("cluster.yaml", "faces: ["), "--report", dirname(report)];
-  const { status } = spawnSync(process.execPath, [
-    join(import.meta.dirname, "../src/bin.ts"),
-    ...args,
-  ]);
+  const { status } = spawnSync(process.execPath, [engenhoBin, ...args]);
   expect(status).not.toBe(0);
   expect(existsSync(report)).toBe(true);
 });

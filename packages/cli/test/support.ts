@@ -97,7 +97,7 @@ spec:
 }
 
 /** The command's entry point, for tests that need a real process. */
-export const bin = join(import.meta.dirname, "../src/bin.ts");
+export { engenhoBin as bin } from "@engenho/testbed";
 
 /** The directory of examples/cluster. */
 export const example = join(import.meta.dirname, "../../../examples/cluster");

@@ -5,7 +5,13 @@
 
 import fs from "node:fs";
 import { dirname, join } from "node:path";
-import { startSystemd, type SystemdMachine, systemdProblem } from "@engenho/testbed";
+import {
+  binFlags,
+  engenhoBin,
+  startSystemd,
+  type SystemdMachine,
+  systemdProblem,
+} from "@engenho/testbed";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 
 const problem = await systemdProblem();
@@ -22,11 +28,7 @@ beforeAll(async () => {
 afterAll(() => machine?.close());
 
 function engenho(...words: readonly string[]) {
-  const command = [
-    process.execPath,
-    "--conditions=@engenho/source",
-    join(repository, "packages/cli/src/bin.ts"),
-  ];
+  const command = [process.execPath, ...binFlags, engenhoBin];
   return machine.run("env", "--chdir=/tmp", "ENGENHO_STORE=systemd:", ...command, ...words);
 }
 

@@ -198,7 +198,9 @@ describe("--report", () => {
       schema: "engenho.conformance/v1",
       kit: { version: manifest.version },
       seed: 7,
-      command: expect.stringMatching(/src\/cli\/bin\.ts$/),
+      command: expect.stringMatching(
+        process.env["BUILT"] === "true" ? /^npx conformance$/ : /src\/cli\/bin\.ts$/,
+      ),
       selection: { profiles: null, filter: firstId },
       requirements: [{ id: firstId }],
       subjects: [

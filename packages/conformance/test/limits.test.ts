@@ -8,7 +8,7 @@ import {
   type Watch,
   type WatchEvent,
 } from "@engenho/sdk";
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test } from "vitest";
 import { assertEqual } from "../src/checks/assertions.ts";
 import { eventually } from "../src/checks/eventually.ts";
 import { recordWatch } from "../src/checks/watch-recorder.ts";
@@ -83,9 +83,10 @@ describe("a check may take any time while", () => {
 describe("a check times out if", () => {
   test("a call hangs while other clients keep reading", async () => {
     const get = async (): Promise<never> => later(1) as Promise<never>;
+    let isWriting = true;
+    onTestFinished(() => void (isWriting = false));
     const report = await runOne(
       async ({ backend }) => {
-        let isWriting = true;
         const write = backend.delete({ kind: "Pod", name: "a" }).then(() => (isWriting = false));
         while (isWriting) await backend.get({ kind: "Pod", name: "a" }, "json");
         await write;
@@ -101,8 +102,11 @@ describe("a check times out if", () => {
 
   test("events never end", async () => {
     let events = 0;
+    let endTurn: () => Promise<unknown> = nextTurn;
+    // This watch ignores `close`, so it would keep a core busy for all later files.
+    onTestFinished(() => void (endTurn = never));
     // Many in each turn of the event loop.
-    const pause = async (): Promise<void> => void (++events % 500 === 0 && (await nextTurn()));
+    const pause = async (): Promise<void> => void (++events % 500 === 0 && (await endTurn()));
     const watch = async (): Promise<Watch> => slowWatch(pause);
     const report = await runOne(
       async ({ backend }) => {

@@ -2,9 +2,9 @@
  * Two `engenho serve --standby` processes, 5 ms from their store, lose the active one under load.
  */
 
-import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import {
+  engenhoBin,
   etcd,
   freePorts,
   openWorkspace,
@@ -23,7 +23,6 @@ import { relayTo } from "./shared-stores.ts";
 const etcdServer = await serverForTests(etcd);
 const postgresServer = await serverForTests(postgres);
 
-const bin = join(import.meta.dirname, "../../cli/src/bin.ts");
 const seed = Number(process.env["SEED"] ?? 1);
 const rounds = process.env["SOAK"] === "true" ? 5 : 1;
 const timeout = rounds * 400_000;
@@ -48,7 +47,16 @@ async function newFace(workspace: Workspace, store: string): Promise<Face> {
   const [port = 0] = await freePorts(1);
   const relay = await relayTo(store, 5);
   const address = store.replace(`:${new URL(store).port}`, `:${relay.port}`);
-  const args = [bin, "serve", address, "--protocol", "etcd", "--standby", "--port", `${port}`];
+  const args = [
+    engenhoBin,
+    "serve",
+    address,
+    "--protocol",
+    "etcd",
+    "--standby",
+    "--port",
+    `${port}`,
+  ];
   let child: ServerProcess | undefined;
   return {
     url: `http://127.0.0.1:${port}`,

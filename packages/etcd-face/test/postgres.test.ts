@@ -5,6 +5,7 @@ import { readFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { promisify } from "node:util";
 import {
+  engenhoBin,
   findServer,
   freePorts,
   openWorkspace,
@@ -27,12 +28,7 @@ async function startFace(address: string, ...flags: readonly string[]) {
   const [port, metricsPort] = await freePorts(2);
   const workspace = await openWorkspace();
   onTestFinished(() => workspace.close());
-  const command = [
-    join(repository, "packages/cli/src/bin.ts"),
-    "serve",
-    address,
-    "--protocol=etcd",
-  ];
+  const command = [engenhoBin, "serve", address, "--protocol=etcd"];
   const args = [...command, `--port=${port}`, `--metrics-port=${metricsPort}`, ...flags];
   const child = await workspace.start("face", process.execPath, args);
   const log = (): string => workspace.endOfLog("face");

@@ -5,7 +5,7 @@ import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { etcd, serverForTests } from "@engenho/testbed";
+import { conformanceBin, etcd, serverForTests } from "@engenho/testbed";
 import { expect, onTestFinished, test } from "vitest";
 
 const server = await serverForTests(etcd);
@@ -24,7 +24,7 @@ test.skipIf(server === undefined)(
   async () => {
     const report = await mkdtemp(join(tmpdir(), "engenho-interop-"));
     onTestFinished(() => rm(report, { recursive: true }));
-    const args = ["conformance/src/cli/bin.ts", "interop", ...subjects, "--report", report];
+    const args = [conformanceBin, "interop", ...subjects, "--report", report];
     await promisify(execFile)(process.execPath, args, { cwd: join(import.meta.dirname, "../..") });
     const { cells } = JSON.parse(await readFile(join(report, "interop.json"), "utf8"));
     // The extra row is the Rust implementation's snapshot.

@@ -45,3 +45,4 @@ export { valkey } from "./servers/valkey.ts";
 export { startValkey, type Valkey } from "./valkey/start-valkey.ts";
 export { type GoSuite, goSuiteForTests, pythonClientForTests } from "./servers/client-suites.ts";
 export { suiteShare } from "./suite-share.ts";
+export { binFlags, conformanceBin, engenhoBin } from "./run/commands.ts";

@@ -1,4 +1,4 @@
-/** Runs the command from source, as a process of its own. */
+/** Runs the command as a process of its own. */
 
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -16,6 +16,9 @@ export interface CommandRun {
 
 const packageDirectory = fileURLToPath(new URL("../..", import.meta.url));
 
+/** These import private modules, which the built command does not share. */
+const needsSource = /fixtures\/(?:ends\.ts|falls-short\.ts|killed\/)/;
+
 /**
  * Runs `conformance` with these arguments in the package's directory, its output in pipes.
  * `onStart` is given its process.
@@ -25,11 +28,12 @@ export async function runCommand(
   environment: Readonly<Record<string, string>> = {},
   onStart: (child: ChildProcess) => void = () => {},
 ): Promise<CommandRun> {
-  const child = spawn(
-    process.execPath,
-    ["--conditions=@engenho/source", "src/cli/bin.ts", ...args],
-    { cwd: packageDirectory, env: { ...process.env, CI: "", ...environment } },
-  );
+  const isBuilt = process.env["BUILT"] === "true" && !needsSource.test(args.join(" "));
+  const bin = isBuilt ? ["dist/cli/bin.js"] : ["--conditions=@engenho/source", "src/cli/bin.ts"];
+  const child = spawn(process.execPath, [...bin, ...args], {
+    cwd: packageDirectory,
+    env: { ...process.env, CI: "", NODE_OPTIONS: "", ...environment },
+  });
   onStart(child);
   const [stdout, stderr, status] = await Promise.all([
     text(child.stdout),
