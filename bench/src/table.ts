@@ -51,6 +51,7 @@ export function markdownTable(suite: SuiteResult): readonly string[] {
 /** Says how many targets were met. */
 export function barsLine(suites: readonly SuiteResult[]): string {
   const targeted = suites.flatMap(({ cases }) => cases).filter(({ isMet }) => isMet !== null);
+  if (targeted.length === 0) return "No targets";
   const met = targeted.filter(({ isMet }) => isMet === true).length;
   return `${met} of ${targeted.length} targets met`;
 }
@@ -94,12 +95,12 @@ function barText(bar: Bar, row: Row): string {
   return "atLeast" in bar ? `≥ ${bar.atLeast}${unit}` : `≤ ${bar.atMost}${unit}`;
 }
 
-function shortUnit({ measures, unit }: CaseResult): string {
-  return measures === "memory" ? "MB" : unit;
+function shortUnit({ unit }: CaseResult): string {
+  return unit === "bytes" ? "MB" : unit;
 }
 
-function figure(value: number, { measures }: CaseResult): string {
-  if (measures === "memory") return (value / 1e6).toFixed(1);
+function figure(value: number, { measures, unit }: CaseResult): string {
+  if (unit === "bytes") return (value / 1e6).toFixed(1);
   if (measures === "seconds") return value < 0.1 ? value.toPrecision(2) : value.toFixed(1);
   return Math.round(value).toLocaleString("en-GB");
 }

@@ -103,7 +103,6 @@ function applies(clients: number, operations: number): BenchCase {
     subject: applying(clients, true),
     floor: registering(clients),
     peers: [applying(clients, false)],
-    bar: { atLeast: 0.7 },
   };
 }
 

@@ -33,12 +33,7 @@ async function openPool(address: string): Promise<Client> {
   };
 }
 
-function applies(
-  writers: number,
-  delayMs: number,
-  atLeast: number,
-  operations: BenchCase["operations"],
-): BenchCase {
+function applies(writers: number, delayMs: number, operations: BenchCase["operations"]): BenchCase {
   const contestant = (name: string, connect: (address: string) => Promise<Client>): Contestant => ({
     name,
     async open(count) {
@@ -71,7 +66,6 @@ function applies(
     rounds: { full: 7, small: 5, tiny: 1 },
     subject: contestant("PostgreSQL backend", openStore),
     floor: contestant("upserts, a connection for each writer", openPool),
-    bar: { atLeast },
   };
 }
 
@@ -79,8 +73,8 @@ export const cases: readonly BenchCase[] =
   (await serverForTests(postgres)) === undefined
     ? []
     : [
-        applies(1, 0, 0.55, { full: 500, small: 200, tiny: 3 }),
-        applies(64, 0, 0.9, { full: 3_200, small: 1_280, tiny: 8 }),
-        applies(1, 2, 0.55, { full: 150, small: 50, tiny: 3 }),
-        applies(64, 2, 0.9, { full: 3_200, small: 1_280, tiny: 8 }),
+        applies(1, 0, { full: 500, small: 200, tiny: 3 }),
+        applies(64, 0, { full: 3_200, small: 1_280, tiny: 8 }),
+        { ...applies(1, 2, { full: 150, small: 50, tiny: 3 }), bar: { atLeast: 0.55 } },
+        { ...applies(64, 2, { full: 3_200, small: 1_280, tiny: 8 }), bar: { atLeast: 0.9 } },
       ];

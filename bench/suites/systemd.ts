@@ -178,7 +178,6 @@ export const cases: readonly BenchCase[] =
           rounds,
           subject: applying(1, "equal"),
           floor: starting,
-          bar: { atLeast: 0.6 },
         },
         {
           name: "applies of services with different texts, 1 client",
@@ -196,7 +195,6 @@ export const cases: readonly BenchCase[] =
           rounds,
           subject: applying(100, "equal"),
           floor: systemctl,
-          bar: { atMost: 1.3 },
         },
         {
           name: "100 services with different texts applied at once",

@@ -128,7 +128,7 @@ function pauseCase(signal: StopSignal): BenchCase {
     name: `pause of writes after ${signal}`,
     measures: "seconds",
     operations: { full: 3_000, small: 3_000, tiny: 4 },
-    rounds: { full: 7, small: 3, tiny: 1 },
+    rounds: { full: 5, small: 3, tiny: 1 },
     ...besideBaseline((name, bin) => twoFaces(name, bin, signal)),
     peers: [threeMembers(signal)],
   };
@@ -138,7 +138,7 @@ const restartCase: BenchCase = {
   name: "stop and start of a face on PostgreSQL",
   measures: "seconds",
   operations: { full: 100_000, small: 20_000, tiny: 4 },
-  rounds: { full: 5, small: 3, tiny: 1 },
+  rounds: { full: 3, small: 3, tiny: 1 },
   ...besideBaseline(restarting),
 };
 

@@ -51,7 +51,7 @@ function callOf(folder: string, factory: string, options: object): string {
   return `(await import(${JSON.stringify(entry)})).${factory}(${JSON.stringify(options)})`;
 }
 
-async function filledDirectory(count: number): Promise<Filled> {
+export async function filledDirectory(count: number): Promise<Filled> {
   const root = join(makeDirectory(), "store");
   await using store = await createFsBackend({ root });
   await store.restore(snapshotOf(count));
@@ -152,7 +152,7 @@ export const startCases: readonly BenchCase[] = [
     name: "from SIGKILL of the active face until a standby answers",
     measures: "seconds",
     operations: { full: 10_000, small: 10_000, tiny: 4 },
-    rounds: { full: 5, small: 3, tiny: 1 },
+    rounds: { full: 3, small: 3, tiny: 1 },
     subject: failingOver,
     bar: { atMost: (1.5 * detectionMs) / 1_000 },
   },

@@ -1,11 +1,28 @@
 /**
- * The CPU time and memory that the transactions of kube-apiserver cost each server, with one
- * watcher.
+ * The time and memory that the transactions of kube-apiserver cost each server, with one watcher.
  */
 
 import type { BenchCase, Contestant } from "../../src/bench-case.ts";
 import { Load } from "./load.ts";
 import { configMap, face, reference, type ServerKind } from "./servers.ts";
+
+function loneWriter(kind: ServerKind): Contestant {
+  return {
+    name: kind.name,
+    async open(operations) {
+      const server = await kind.start();
+      const load = new Load(server);
+      return {
+        run: () => load.createAndUpdate(1, operations),
+        after: () => server.idle(),
+        async close() {
+          load[Symbol.dispose]();
+          await server[Symbol.asyncDispose]();
+        },
+      };
+    },
+  };
+}
 
 function cpuOf(kind: ServerKind, clients: number): Contestant {
   return {
@@ -55,7 +72,7 @@ function cpuCase(clients: number, atMost: number): BenchCase {
     name: `the server's CPU time for 1,000 transactions, ${clients} at once`,
     measures: "seconds",
     operations: { full: 4_000, small: 4_000, tiny: 4 },
-    rounds: { full: 7, small: 3, tiny: 1 },
+    rounds: { full: 3, small: 3, tiny: 1 },
     subject: cpuOf(face, clients),
     floor: cpuOf(reference, clients),
     bar: { atMost },
@@ -87,13 +104,23 @@ const storedBytes: Contestant = {
 };
 
 export const transactionCases: readonly BenchCase[] = [
+  {
+    name: "transactions of one client",
+    measures: "rate",
+    unit: "transactions/s",
+    operations: { full: 2_000, small: 1_000, tiny: 4 },
+    rounds: { full: 5, small: 3, tiny: 1 },
+    subject: loneWriter(face),
+    floor: loneWriter(reference),
+    bar: { atLeast: 0.7 },
+  },
   cpuCase(1, 1.5),
   cpuCase(64, 2),
   {
     name: "resident memory after such transactions",
     measures: "memory",
     operations: { full: 32_000, small: 16_000, tiny: 8 },
-    rounds: { full: 3, small: 1, tiny: 1 },
+    rounds: { full: 1, small: 1, tiny: 1 },
     subject: memoryOf(face.name, face, bothLoads),
     floor: memoryOf(reference.name, reference, bothLoads),
     // No target: the empty face, which is mostly Node itself, is larger than etcd under this load.

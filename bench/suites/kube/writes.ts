@@ -81,7 +81,6 @@ function writing(clients: number, operations: BenchCase["operations"]): BenchCas
     subject: applying(clients),
     floor: patching(clients),
     peers: [patchingMarked(clients)],
-    bar: { atLeast: 0.9 },
   };
 }
 

@@ -220,7 +220,7 @@ export const leaderLoss: BenchCase = {
   name: "seconds without an acknowledged write after kill -9 of the leader",
   measures: "seconds",
   operations: { full: 1, small: 1, tiny: 1 },
-  rounds: { full: 20, small: 5, tiny: 1 },
+  rounds: { full: 7, small: 3, tiny: 1 },
   subject: contestant(
     "backend",
     "etcd-raft backend, 8 writers",

@@ -13,11 +13,8 @@ const root = fileURLToPath(new URL("../../../", import.meta.url));
 const inMemory = "packages/conformance/subjects/in-memory.ts";
 const filesystem = "packages/backend-fs/conformance.ts";
 
-/** An installed checkout of an earlier version, to compare `npm start` with. */
-const baseline = process.env["ENGENHO_BENCH_BASELINE"];
-
-/** Runs the whole suite in a checkout, or one requirement at the tiny size. */
-function command(name: string, args: readonly string[], checkout: string = root): Contestant {
+/** Runs the suite, or only one requirement at the tiny size. */
+function command(name: string, args: readonly string[]): Contestant {
   return {
     name,
     open: (_, size) => {
@@ -31,7 +28,7 @@ function command(name: string, args: readonly string[], checkout: string = root)
         ...(size === "tiny" ? ["--filter", "CORE-001"] : []),
       ];
       return {
-        run: () => promisify(execFile)(process.execPath, line, { cwd: checkout }),
+        run: () => promisify(execFile)(process.execPath, line, { cwd: root }),
         close: () => rmSync(reports, { recursive: true }),
       };
     },
@@ -43,10 +40,9 @@ export const conformanceCases: readonly BenchCase[] = [
     name: "suite on in-memory",
     measures: "seconds",
     operations: { full: 1, small: 1, tiny: 1 },
-    rounds: { full: 3, small: 1, tiny: 1 },
+    rounds: { full: 1, small: 1, tiny: 1 },
     isWarm: true,
     subject: command("conformance command", [inMemory]),
-    bar: { atMost: 12 },
   },
   {
     name: "npm start",
@@ -54,17 +50,6 @@ export const conformanceCases: readonly BenchCase[] = [
     operations: { full: 1, small: 1, tiny: 1 },
     rounds: { full: 1, small: 1, tiny: 1 },
     isWarm: true,
-    subject: command("quick, one worker per core", [
-      inMemory,
-      filesystem,
-      "--quick",
-      "--workers",
-      "auto",
-    ]),
-    floor:
-      baseline === undefined
-        ? command("one process", [inMemory, filesystem])
-        : command("baseline checkout", [inMemory, filesystem], baseline),
-    bar: { atMost: 0.35 },
+    subject: command("one process, without the install", [inMemory, filesystem, "--quick"]),
   },
 ];

@@ -28,8 +28,8 @@ export const loopCases: readonly BenchCase[] = Object.entries(verbs).map(([verb,
   measures: "seconds",
   operations: { full: 100_000, small: 2_000, tiny: 10 },
   subject: contestant("in-memory backend", task),
-  peers: verb === "restore" ? [copy] : [],
-  bar: { atMost: 0.03 },
+  // The copy cannot be split, so that case has no target.
+  ...(verb === "restore" ? { peers: [copy] } : { bar: { atMost: 0.03 } }),
 }));
 
 function contestant(name: string, task: Task): Contestant {

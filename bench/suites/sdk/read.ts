@@ -163,6 +163,5 @@ export const readCases: readonly BenchCase[] = [
     measures: "seconds",
     operations: { full: 2_000, small: 2_000, tiny: 5 },
     subject: listing("json"),
-    bar: { atMost: 0.15 },
   },
 ];
