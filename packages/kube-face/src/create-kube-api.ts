@@ -104,10 +104,8 @@ export async function openApi(
     throw new TypeError("eventTtlMs must be a positive number");
   }
   const monitor = new Monitor(backend, options);
-  const store = new ObjectStore(backend, {
-    requiresNamespaces: requireNamespaces,
-    keepsUids: options.keepUids === true,
-  });
+  const rules = { requiresNamespaces: requireNamespaces, keepsUids: options.keepUids === true };
+  const store = new ObjectStore(backend, rules, (line) => monitor.log(line));
   const cleaner = new Cleaner(store);
   const eventExpiry = new EventExpiry(store, eventTtlMs, options.log);
   const context = { store, cleaner, monitor, controllers: new Controllers(onMissingController) };

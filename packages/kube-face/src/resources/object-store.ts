@@ -41,9 +41,15 @@ export class ObjectStore {
   /** The kinds from the last `apiResources()` call. */
   #reported: readonly Kind[] = [];
   readonly #listeners = new Set<(kind: Kind, change: Change) => void>();
+  readonly #log: ((line: string) => void) | undefined;
   #isClosed = false;
 
-  constructor(backend: StoreBackend, rules: Pick<ObjectStore, "requiresNamespaces" | "keepsUids">) {
+  constructor(
+    backend: StoreBackend,
+    rules: Pick<ObjectStore, "requiresNamespaces" | "keepsUids">,
+    log?: (line: string) => void,
+  ) {
+    this.#log = log;
     this.backend = backend;
     this.requiresNamespaces = rules.requiresNamespaces;
     this.keepsUids = rules.keepsUids;
@@ -192,6 +198,7 @@ export class ObjectStore {
       isNamespaced: kind.isNamespaced,
       bootstrap,
       managementIn,
+      log: this.#log,
     });
     cache.listen((change) => {
       for (const listener of this.#listeners) listener(kind, change);
