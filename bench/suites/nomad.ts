@@ -66,7 +66,7 @@ function applying(clients: number, lock: boolean): Contestant {
 function registering(clients: number): Contestant {
   return {
     name: "parse and register",
-    note: "Two plain requests, with no precondition, lock or event stream",
+    note: "sends two plain requests, with no precondition, lock or event stream",
     async open(operations) {
       const { address } = await cluster();
       const namespace = await newNamespace();

@@ -116,9 +116,7 @@ export const writeCases: readonly BenchCase[] = [
     subject: applying(journalMode, 1, { journal: true }),
     ...(sqlite !== undefined && { floor: sqlite }),
   },
-  // CPU limits this case. A C program that batches as the backend does needs 140 µs for each write,
-  // nearly all in the kernel. Node needs about 200 on its workers and 70 on the main thread, which
-  // fills two cores at 0.8.
+  // CPU time limits this case, and most of it is spent in the kernel.
   comparedWithLoop(64, {
     name: "applies that survive power loss, 64 writers",
     measures: "rate",
