@@ -1,5 +1,8 @@
 /** A failure is explained by the author's own calls. The bugs are model-written. */
 
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import {
   BackendError,
@@ -9,7 +12,7 @@ import {
   type StoreBackend,
   type StoredEntry,
 } from "@engenho/sdk";
-import { describe, expect, test, vi } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { protectAddress } from "@engenho/sdk/internal";
 import { fail } from "../src/checks/assertions.ts";
 import { renderReport, runSuite, type Subject } from "../src/index.ts";
@@ -220,6 +223,13 @@ test("a call that hangs is named", async () => {
 });
 
 test("replays stop at a store that cannot be removed", async () => {
+  // In the usual cache, the next run of a subject with this name would find these stores' notes.
+  const cache = mkdtempSync(join(tmpdir(), "engenho-notes-"));
+  vi.stubEnv("XDG_CACHE_HOME", cache);
+  onTestFinished(() => {
+    vi.unstubAllEnvs();
+    rmSync(cache, { recursive: true });
+  });
   const cleanup = vi.fn<() => Promise<void>>(() => Promise.reject(new Error("permission denied")));
   await runOne(
     crashAfter("a", "a", "a", "a"),
