@@ -32,6 +32,7 @@ import {
   type SkippedFiles,
 } from "./load-tree.ts";
 import type { StoreMeta } from "./meta-file.ts";
+import { innerStoreWarnings } from "./nested-stores.ts";
 import type { OpenProgress } from "./open-progress.ts";
 import type { FileContent } from "./read-regular-file.ts";
 import { replaceTree } from "./restore-intent.ts";
@@ -181,9 +182,7 @@ export class FsDriver implements Driver {
   }
 
   diagnostics(): FsDiagnostics {
-    const warnings = this.#innerStores.map(
-      (path) => `${this.#tree.absolute(path)} is another store, which this one leaves out`,
-    );
+    const warnings = innerStoreWarnings(this.#tree.root, this.#innerStores);
     return {
       ...(warnings.length > 0 && { warnings }),
       root: this.#tree.root,

@@ -10,6 +10,7 @@ import {
 import { mapLimited } from "@engenho/sdk/internal";
 import { errnoOf } from "./errno.ts";
 import { fsError, isResourceExhaustion } from "./fs-error.ts";
+import { attributesFile } from "./git-attributes.ts";
 import { envelopeExtension, type Layout, type PlacedFile, storePath } from "./layout.ts";
 import { lockFile } from "./root-lock.ts";
 import { checkInnerStore } from "./nested-stores.ts";
@@ -76,6 +77,7 @@ interface LoadObservers {
 }
 
 const internalNames: ReadonlySet<string> = new Set([
+  attributesFile,
   journalDirectory,
   lockFile,
   metaFile,

@@ -6,6 +6,7 @@ import type { DurableTree } from "./durable-tree.ts";
 import { latestTime, storableTime } from "./file-operations.ts";
 import { errnoOf } from "./errno.ts";
 import { fsError } from "./fs-error.ts";
+import { missingAttributes } from "./git-attributes.ts";
 import { metaFile } from "./internal-directories.ts";
 import { readRegularFile } from "./read-regular-file.ts";
 
@@ -65,14 +66,17 @@ export async function checkMetaOwnership(
   }
 }
 
-/** Durably writes the metadata file of a new store. */
+/** Durably writes the metadata file of a new store, and its `.gitattributes`. */
 export async function writeMeta(tree: DurableTree, { faceName }: StoreMeta): Promise<void> {
   const content = { format_version: formatVersion, face_name: faceName };
   const bytes = new TextEncoder().encode(`${JSON.stringify(content, null, 2)}\n`);
   // Not in _tmp, which may be a foreign directory until the store exists.
   const temporary = `${metaFile}.tmp`;
   if (await tree.hasFile(temporary)) await tree.removeFiles([temporary]);
-  await tree.createFiles([{ path: temporary, bytes, purpose: metaFile }]);
+  await tree.createFiles([
+    { path: temporary, bytes, purpose: metaFile },
+    ...(await missingAttributes(tree)),
+  ]);
   await tree.moveFile(temporary, metaFile);
 }
 

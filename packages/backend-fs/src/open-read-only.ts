@@ -20,6 +20,7 @@ import type { Layout } from "./layout.ts";
 import { type FoundTree, loadTree, type SkippedFiles } from "./load-tree.ts";
 import { readMeta, type StoreMeta } from "./meta-file.ts";
 import { journalDirectory } from "./internal-directories.ts";
+import { innerStoreWarnings } from "./nested-stores.ts";
 import { notify } from "./notify.ts";
 import { checkOptions } from "./open-fs-backend.ts";
 import type { OpenProgress } from "./open-progress.ts";
@@ -84,11 +85,13 @@ export async function openFsReadOnly(options: FsReadOnlyOptions): Promise<StoreB
   }
 }
 
-class ReadOnlyDriver implements Driver {
+/** Loads the files as they are, and refuses writes. */
+export class ReadOnlyDriver implements Driver {
   readonly #root: string;
   readonly #meta: StoreMeta;
   readonly #onProgress: FsReadOnlyOptions["onProgress"];
   #skipped: SkippedFiles = { count: 0, items: [] };
+  #innerStores: readonly string[] = [];
   #restoreUnderWay = false;
   #journalUnderWay = false;
 
@@ -102,6 +105,7 @@ class ReadOnlyDriver implements Driver {
     const layout = await layoutToRead(this.#root);
     const found = await this.#read(layout);
     this.#skipped = found.skipped;
+    this.#innerStores = found.innerStores;
     const intent = access(join(this.#root, intentFile)).then(() => true);
     this.#restoreUnderWay = (await unlessMissing(intent)) ?? false;
     const records = await unlessMissing(readdir(join(this.#root, journalDirectory)));
@@ -122,7 +126,6 @@ class ReadOnlyDriver implements Driver {
     }
   }
 
-  /** Never called: the SDK rejects writes because the capabilities omit them. */
   async put(): Promise<never> {
     throw new BackendError("unsupported", "the store was opened read-only");
   }
@@ -134,7 +137,9 @@ class ReadOnlyDriver implements Driver {
   async close(): Promise<void> {}
 
   diagnostics(): Readonly<Record<string, unknown>> {
+    const warnings = innerStoreWarnings(this.#root, this.#innerStores);
     return {
+      ...(warnings.length > 0 && { warnings }),
       root: this.#root,
       faceName: this.#meta.faceName,
       skipped: this.#skipped,

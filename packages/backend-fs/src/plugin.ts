@@ -15,6 +15,8 @@ import { lateThreadRunner } from "./commit/late-thread-runner.ts";
 import { type Disk, disk } from "./disk.ts";
 import { metaFile } from "./internal-directories.ts";
 import { openFsBackend } from "./open-fs-backend.ts";
+import { openUnwritable } from "./open-unwritable.ts";
+import type { FsBackendOptions } from "./options.ts";
 
 interface Directory {
   readonly root: string;
@@ -50,19 +52,22 @@ export const plugin: BackendPlugin = {
     return {
       key: canonicalPath(root),
       settings,
-      async open({ create, defaultNamespace, onProgress }) {
+      async open({ create, readOnly, defaultNamespace, onProgress }) {
         if (!create && !existsSync(join(root, metaFile))) {
           throw new BackendError("not_found", `there is no store in ${root}`, { verb: "open" });
         }
-        return await openFsBackend(
-          {
-            ...settings,
-            root,
-            defaultNamespace,
-            onProgress: ({ read, found }) => onProgress?.(`${read} of ${found} files`),
-          },
-          lateThreadDisk,
-        );
+        const options: FsBackendOptions = {
+          ...settings,
+          root,
+          defaultNamespace,
+          onProgress: ({ read, found }) => onProgress?.(`${read} of ${found} files`),
+        };
+        try {
+          return await openFsBackend(options, lateThreadDisk);
+        } catch (error) {
+          if (readOnly !== true || !BackendError.is(error, "permission_denied")) throw error;
+          return await openUnwritable(options, error);
+        }
       },
     };
   },

@@ -11,6 +11,7 @@ import { tryLock } from "@engenho/sdk/internal";
 import { identityOf } from "./file-operations.ts";
 import { errnoOf } from "./errno.ts";
 import { fsError } from "./fs-error.ts";
+import { metaFile } from "./internal-directories.ts";
 import { fileMode } from "./modes.ts";
 
 /**
@@ -35,11 +36,14 @@ export interface RootLock {
 /** A lock file held by this process. */
 interface HeldFile {
   readonly identity: string;
+  /** What the file held before our pid. Undefined if it was left as it is. */
+  replaced?: string | undefined;
 }
 
 const heldHere = new Set<HeldFile>();
 
 const openFlags = constants.O_RDWR | constants.O_NOFOLLOW | constants.O_NONBLOCK;
+const readFlags = constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK;
 
 // Use raw descriptors: garbage collection would close a FileHandle and release its lock.
 const openFile = promisify(open);
@@ -68,16 +72,47 @@ export async function lockRoot(root: string): Promise<RootLock> {
   }
   const descriptors = [descriptor];
   let released: Promise<void> | undefined;
+  const release = async (): Promise<void> => {
+    // A store that was only read then has the same bytes as before, as `git status` expects.
+    if (held.replaced !== undefined) await writeHolder(descriptor, held.replaced);
+    await closeAll(descriptors).finally(() => heldHere.delete(held));
+  };
   return {
     async lockAlso(name) {
-      const other = await openToHold(join(root, name));
+      const other = await openToHold(join(root, name), openFlags, ["EACCES", "EPERM", "EROFS"]);
       if (other === undefined) return;
       descriptors.push(other);
       if (!tryLockFile(other, join(root, name))) throw openElsewhere(root);
       await assertStillNamed(descriptor, path);
     },
-    release: () => (released ??= closeAll(descriptors).finally(() => heldHere.delete(held))),
+    release: () => (released ??= release()),
   };
+}
+
+/**
+ * Keeps writers out of a root without writing to it. Other such readers are let in.
+ *
+ * @returns A function that releases the lock.
+ * @throws BackendError `locked` if a writer has the root open.
+ */
+export async function lockRootToRead(root: string): Promise<() => Promise<void>> {
+  const descriptors: number[] = [];
+  try {
+    // A writer holds both, and a backup may lack the lock file.
+    for (const name of [lockFile, metaFile]) {
+      const path = join(root, name);
+      const descriptor = await openToHold(path, readFlags, ["ENOENT", "EACCES"]);
+      if (descriptor === undefined) continue;
+      descriptors.push(descriptor);
+      if (tryLockFile(descriptor, path, { shared: true })) continue;
+      const identity = identityOf(await promisify(fstat)(descriptor, { bigint: true }));
+      throw await heldError(root, descriptor, identity);
+    }
+  } catch (error) {
+    await closeAll(descriptors);
+    throw error;
+  }
+  return () => closeAll(descriptors.splice(0));
 }
 
 async function openOrMake(path: string, root: string): Promise<number> {
@@ -115,11 +150,16 @@ async function closeAll(descriptors: readonly number[]): Promise<void> {
   for (const descriptor of descriptors.toReversed()) await closeFile(descriptor);
 }
 
-async function openToHold(path: string): Promise<number | undefined> {
+/** @param tolerated The errors for which it returns undefined. */
+async function openToHold(
+  path: string,
+  flags: number,
+  tolerated: readonly string[],
+): Promise<number | undefined> {
   try {
-    return await openFile(path, openFlags);
+    return await openFile(path, flags);
   } catch (error) {
-    if (["EACCES", "EPERM", "EROFS"].includes(errnoOf(error) ?? "")) return undefined;
+    if (tolerated.includes(errnoOf(error) ?? "")) return undefined;
     throw fsError(error, `open ${path}`);
   }
 }
@@ -137,23 +177,30 @@ async function takeLock(descriptor: number, path: string, root: string): Promise
   if (!opened.isFile())
     throw new BackendError("conflict", `the lock file ${path} is not a regular file`);
   const identity = identityOf(opened);
-  if (!tryLockFile(descriptor, path)) {
-    const holder = await readHolder(descriptor);
-    throw new BackendError(
-      "locked",
-      `the store ${root} is open in ${describeHolder(identity, holder)}`,
-    );
-  }
+  if (!tryLockFile(descriptor, path)) throw await heldError(root, descriptor, identity);
   await assertStillNamed(descriptor, path);
-  const held = { identity };
+  const held: HeldFile = { identity };
   heldHere.add(held);
-  await writeHolder(descriptor);
+  held.replaced = await writeHolder(descriptor, `${process.pid}\n`);
   return held;
 }
 
-function tryLockFile(descriptor: number, path: string): boolean {
+async function heldError(
+  root: string,
+  descriptor: number,
+  identity: string,
+): Promise<BackendError> {
+  const holder = describeHolder(identity, await readHolder(descriptor));
+  return new BackendError("locked", `the store ${root} is open in ${holder}`);
+}
+
+function tryLockFile(
+  descriptor: number,
+  path: string,
+  options?: { readonly shared: boolean },
+): boolean {
   try {
-    return tryLock(descriptor, import.meta.url);
+    return tryLock(descriptor, import.meta.url, options);
   } catch (error) {
     throw fsError(error, `lock ${path}`);
   }
@@ -197,23 +244,19 @@ function describeHolder(identity: string, holder: string | undefined): string {
 }
 
 /**
- * Records our pid for {@link readHolder}. Failures are ignored, because the lock works without it.
+ * Records a pid for {@link readHolder}, and returns the text that it has replaced. Failures are
+ * ignored, because the lock works without it.
  */
-async function writeHolder(descriptor: number): Promise<void> {
+async function writeHolder(descriptor: number, text: string): Promise<string | undefined> {
   try {
     const found = await readStart(descriptor);
-    if (found !== "" && !holderPattern.test(found)) return; // foreign content: do not overwrite it
+    if (found !== "" && !holderPattern.test(found)) return undefined; // foreign content
     // Truncate only when needed: ext4 flushes a truncated file on close.
     if (found !== "") await promisify(ftruncate)(descriptor, 0);
-    await promisify(write)(
-      descriptor,
-      new TextEncoder().encode(`${process.pid}\n`),
-      0,
-      undefined,
-      0,
-    );
+    await promisify(write)(descriptor, new TextEncoder().encode(text), 0, undefined, 0);
+    return found;
   } catch {
-    return;
+    return undefined;
   }
 }
 

@@ -95,7 +95,7 @@ test("bless writes a profile that both the store and verify accept", async () =>
   expect(spawned(["verify", ...asked]).status).toBe(0);
   const backend = await open(root, { platformProfile: profile, durability: "process" });
   expect(backend.diagnostics()).toMatchObject({ platform: { profile } });
-  expect(readdirSync(root).sort()).toEqual(["_lock", "_meta.json"]);
+  expect(readdirSync(root).sort()).toEqual([".gitattributes", "_lock", "_meta.json"]);
   await backend.close();
   // The durability comes from the profile.
   expect(spawned(["doctor", ...asked]).status).toBe(0);
@@ -174,7 +174,7 @@ test.each(["profile.json", "_meta.json", "new/../_lock"])(
     const { status } = await run(["bless", root, "--profile", path, "--force", ...anywhere]);
     expect(status).toBe(2);
     expect(readFileSync(join(root, "_meta.json"), "utf8")).toBe(before);
-    expect(readdirSync(root).sort()).toEqual(["_lock", "_meta.json", "new"]);
+    expect(readdirSync(root).sort()).toEqual([".gitattributes", "_lock", "_meta.json", "new"]);
   },
 );
 

@@ -41,6 +41,7 @@ test.each([
   await backend.apply("yaml", podManifest("a"));
   await backend.close();
   expect(modesBelow(root)).toEqual({
+    ".gitattributes": file,
     _lock: file,
     "_meta.json": file,
     Pod: directory,

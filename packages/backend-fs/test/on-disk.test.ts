@@ -33,7 +33,7 @@ describe("below the root", () => {
     const root = join(makeDirectory(), "new/store");
     const backend = await open(root);
     expect(backend.name).toBe("filesystem");
-    expect(readdirSync(root).sort()).toEqual(["_lock", "_meta.json"]);
+    expect(readdirSync(root).sort()).toEqual([".gitattributes", "_lock", "_meta.json"]);
     await backend.apply("yaml", podManifest("nginx"));
     await backend.apply("json", clusterRole);
     await backend.close();
@@ -41,7 +41,13 @@ describe("below the root", () => {
       "ClusterRole/_cluster/admin.envelope",
       "Pod/default/nginx.envelope",
     ]);
-    expect(readdirSync(root).sort()).toEqual(["ClusterRole", "Pod", "_lock", "_meta.json"]);
+    expect(readdirSync(root).sort()).toEqual([
+      ".gitattributes",
+      "ClusterRole",
+      "Pod",
+      "_lock",
+      "_meta.json",
+    ]);
   });
 
   test("a resource without a namespace is stored in the default one", async () => {
@@ -86,6 +92,7 @@ describe("below the root", () => {
     }
     expect(readdirSync(parent, { recursive: true, encoding: "utf8" }).sort()).toEqual([
       "store",
+      "store/.gitattributes",
       "store/_lock",
       "store/_meta.json",
     ]);

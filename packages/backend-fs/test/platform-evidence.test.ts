@@ -57,7 +57,7 @@ test("diagnostics report the probe results, and no probe files remain", async ()
   });
   const { observedAt } = (platform as { evidence: { observedAt: number } }).evidence;
   expect(observedAt).toBeGreaterThanOrEqual(before);
-  expect(readdirSync(root).sort()).toEqual(["_lock", "_meta.json"]);
+  expect(readdirSync(root).sort()).toEqual([".gitattributes", "_lock", "_meta.json"]);
 });
 
 test("tmpfs accepts fsync but is refused for durability power-loss", async ({ skip }) => {
@@ -153,7 +153,7 @@ test("probe files left by a killed process are removed", async () => {
   }
   symlinkSync("file", join(root, probing, "symbolic-link"));
   await open(root);
-  expect(readdirSync(root).sort()).toEqual(["_lock", "_meta.json"]);
+  expect(readdirSync(root).sort()).toEqual([".gitattributes", "_lock", "_meta.json"]);
 });
 
 test.each(["notes", "file/notes"])(

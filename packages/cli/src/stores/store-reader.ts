@@ -40,7 +40,7 @@ export async function readinessOf(
  */
 export function diagnosticLines(
   diagnostics: Diagnostics,
-  field: "problems" | "routeProblems" | "skippedKinds" | "unreadable" | "warnings",
+  field: "problems" | "routeProblems" | "skippedKinds" | "unchecked" | "unreadable" | "warnings",
 ): readonly string[] {
   const lines = linesOfField(diagnostics, field);
   return field === "warnings" ? [...lines, ...convertDiagnostics(diagnostics).leftOut] : lines;

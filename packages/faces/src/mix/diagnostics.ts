@@ -40,6 +40,7 @@ export function joinDiagnostics(
     damaged,
     ...joinLines(parts, "unreadable"),
     ...joinLines(parts, "warnings"),
+    ...joinLines(parts, "unchecked"),
     ...joinLines(parts, "problems"),
     ...(skippedKinds.size > 0 && { skippedKinds: [...skippedKinds] }),
     ...(routeProblems.length > 0 && { routeProblems: [...routeProblems] }),
