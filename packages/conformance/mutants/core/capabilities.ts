@@ -1,6 +1,17 @@
 /** Mutants whose declared capabilities differ from their behaviour. */
 
-import { type Capabilities, decodeEnvelope, encodeEnvelope, type StoreBackend } from "@engenho/sdk";
+import {
+  BackendError,
+  type Capabilities,
+  createBackend,
+  decodeEnvelope,
+  type Driver,
+  encodeEnvelope,
+  referenceKey,
+  type StoreBackend,
+  type StoredEntry,
+} from "@engenho/sdk";
+import { bodyLimit } from "../subjects/body-limit.ts";
 import { inMemory } from "../subjects/bug.ts";
 import { durable } from "../subjects/durable-memory.ts";
 import type { Mutant, Reached } from "../mutant.ts";
@@ -8,6 +19,9 @@ import { shared } from "../subjects/shared-memory.ts";
 import { distorting } from "../subjects/watch-bug.ts";
 
 type Declared = Partial<Omit<Capabilities, "contract">>;
+
+/** The largest body that the mutants with `assuredBodyBytes` can really hold. */
+const fittingBytes = 50_000;
 
 /** The kinds that the suite uses most. */
 const usualKinds = [{ kind: "ConfigMap" }, { kind: "Job" }] as const;
@@ -113,6 +127,24 @@ export const capabilityMutants: readonly Mutant[] = [
     title: "rejects bodies within its declared limit",
     breaks: ["CORE-013"],
     make: declaring({ maxBodyBytes: 100_000 }, { maxBodyBytes: 99_999 }),
+  },
+  {
+    id: "refuses-below-assured-size",
+    title: "refuses a body that is smaller than its assuredBodyBytes",
+    breaks: ["CORE-117"],
+    make: assuring(100_000, () => {
+      throw new BackendError("too_large", "it does not fit", { outcome: "none" });
+    }),
+  },
+  {
+    id: "cuts-above-assured-size",
+    title: "cuts a body that is larger than its assuredBodyBytes, instead of refusing it",
+    breaks: ["CORE-117"],
+    make: assuring(fittingBytes - 1_000, (entry) => {
+      const { payload, ...fields } = decodeEnvelope(entry.envelope);
+      const envelope = encodeEnvelope({ ...fields, payload: payload.subarray(0, fittingBytes) });
+      return { ...entry, envelope };
+    }),
   },
   {
     id: "claims-any-kind",
@@ -297,6 +329,31 @@ function declaring(capabilities: Declared, truth: Declared = {}): Mutant["make"]
     },
     { capabilities: truth },
   );
+}
+
+/** A backend that declares `assuredBodyBytes`, and stores what `fit` makes of a large entry. */
+function assuring(
+  assuredBodyBytes: number,
+  fit: (entry: StoredEntry) => StoredEntry,
+): Mutant["make"] {
+  const capabilities = { ...bodyLimit, assuredBodyBytes };
+  return (reached) => {
+    const open = async (): Promise<StoreBackend> => {
+      const entries = new Map<string, StoredEntry>();
+      const driver: Driver = {
+        load: async () => ({ entries: [...entries.values()] }),
+        async put(entry) {
+          const isLarge = entry.envelope.length > fittingBytes + 1_000;
+          if (isLarge) reached();
+          entries.set(referenceKey(entry.ref), isLarge ? fit(entry) : entry);
+        },
+        remove: async (ref) => void entries.delete(referenceKey(ref)),
+        close: async () => {},
+      };
+      return await createBackend(driver, { name: "limited", capabilities });
+    };
+    return { name: "limited", open };
+  };
 }
 
 /** Omits live `added` events until this handle has written something. */

@@ -25,6 +25,8 @@ interface Suite {
   /** CI servers group by the part before the last dot. */
   readonly classname: string;
   readonly cases: readonly Case[];
+  /** The subject's capability, which weakens a MUST. */
+  readonly assuredBodyBytes?: number | undefined;
 }
 
 /**
@@ -88,6 +90,7 @@ function suitesOf(report: Report, subject: SubjectReport): readonly Suite[] {
   const byProfile = profiles.map((profile) => ({
     name: `${name} ${profile}`,
     classname: `${name}.${profile}`,
+    assuredBodyBytes: subject.capabilities.assuredBodyBytes,
     cases: requirements
       .filter((each) => each.profile === profile)
       .map((each) => caseOf(report, subject, each)),
@@ -126,7 +129,8 @@ function caseOf(report: Report, subject: SubjectReport, requirement: Requirement
   return { ...base, outcome: "skipped", message: prefix + message };
 }
 
-function suiteLines(report: Report, { name, classname, cases }: Suite): readonly Markup[] {
+function suiteLines(report: Report, suite: Suite): readonly Markup[] {
+  const { name, classname, cases, assuredBodyBytes } = suite;
   const { date, kit, seed, environment } = report;
   const selection = selectionWords(report);
   const skipped = cases.filter(({ outcome }) => outcome === "skipped").length;
@@ -135,6 +139,7 @@ function suiteLines(report: Report, { name, classname, cases }: Suite): readonly
     seed: String(seed),
     size: describeSize(report),
     ...(selection !== undefined && { selection }),
+    ...(assuredBodyBytes !== undefined && { assuredBodyBytes: String(assuredBodyBytes) }),
     node: environment.node,
     platform: `${environment.platform} ${environment.arch}`,
   };

@@ -6,7 +6,7 @@ import { type FailureGroup, groupFailures, plainHeading } from "./failure-groups
 import { failureText } from "./failure-text.ts";
 import { pieces } from "./prose.ts";
 import { replayCommand } from "./replay-command.ts";
-import { describeSize, untestedLines } from "./run-size.ts";
+import { describeSize, untestedLines, weakenedLines } from "./run-size.ts";
 import { shortTraceLines } from "./trace-lines.ts";
 import { visible } from "../subject/visible.ts";
 import {
@@ -71,7 +71,9 @@ function findings(report: Report, subject: SubjectReport): readonly string[] {
     ...subject.errors.map((error) => `- **error**: ${code(error)}`),
     ...groupFailures(subject.requirements).map((group) => finding(report, subject, group)),
     ...others.map((each) => finding(report, subject, { headline: each, first: each, others: [] })),
-    ...untestedLines(subject).map((line) => `- **note**: ${code(line)}`),
+    ...[...weakenedLines(subject), ...untestedLines(subject)].map(
+      (line) => `- **note**: ${code(line)}`,
+    ),
   ];
   return items.length === 0 ? [] : ["", `## ${code(subject.name)}`, "", ...items];
 }

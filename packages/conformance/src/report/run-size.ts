@@ -32,6 +32,18 @@ function sizeIn(settings: Report["settings"]): RunSize {
   });
 }
 
+/** Whether it is an address of one of this project's backends, to which a user can add nothing. */
+export function isShipped({ address, package: tested }: SubjectReport): boolean {
+  return address !== undefined && /^@engenho\/(?:backend-.*|sdk|cli)$/.test(tested?.name ?? "");
+}
+
+/** `assuredBodyBytes` weakens a MUST, so every output shows it. */
+export function weakenedLines({ capabilities }: Pick<SubjectReport, "capabilities">): string[] {
+  const { assuredBodyBytes: bytes } = capabilities;
+  if (bytes === undefined) return [];
+  return [`may refuse a manifest of more than ${bytes} bytes as too large (assuredBodyBytes)`];
+}
+
 /** One line for each missing hook and for each remark of a check. */
 export function untestedLines(subject: SubjectReport): string[] {
   const { notJudged = [], requirements, address, program } = subject;
@@ -41,10 +53,11 @@ export function untestedLines(subject: SubjectReport): string[] {
   );
   // The user wrote no subject, so the names of its hooks need an explanation.
   const hasNoSubjectFile = (address ?? program) !== undefined && notJudged.length > 0;
-  const advice = hasNoSubjectFile
-    ? [
-        "these optional hooks can be supplied by a subject file; see the Subject type in @engenho/conformance",
-      ]
-    : [];
+  const advice =
+    hasNoSubjectFile && !isShipped(subject)
+      ? [
+          "these optional hooks can be supplied by a subject file; see the Subject type in @engenho/conformance",
+        ]
+      : [];
   return [...notJudged.map((line) => `not tested: ${line}`), ...advice, ...remarkLines];
 }

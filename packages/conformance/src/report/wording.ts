@@ -5,6 +5,7 @@ import { type Profile, profiles } from "../requirements/requirement.ts";
 import type { Outcome } from "../verdict/outcome.ts";
 import { type ProfileReport, type Report, type SubjectReport } from "../verdict/report.ts";
 import { judgeRun, resultOf, type RunResult, type Verdict } from "../verdict/verdict.ts";
+import { isShipped } from "./run-size.ts";
 
 /** The label of each outcome. */
 export const outcomeWords: Readonly<Record<Outcome, string>> = {
@@ -53,6 +54,7 @@ export function verdictOf(report: Report): StatedVerdict {
   const scope = isPartialRun(report) ? " in what was selected" : "";
   const verdict = judgeRun(report);
   const isOnlyKnown = report.subjects.every((each) => resultOf(each, true) !== "inconclusive");
+  const skipped = report.subjects.every(isShipped) ? "an address cannot run" : "need more hooks";
   const words: Record<RunResult, string> = {
     error: "Could not finish",
     failed: `Not conformant${scope}`,
@@ -61,7 +63,7 @@ export function verdictOf(report: Report): StatedVerdict {
     incomplete: `Not conformant${scope}`,
     "known-failures": `Partial${scope}, with ${isOnlyKnown ? "only" : "inconclusive checks and"} known failures`,
     inconclusive: `Inconclusive${scope}`,
-    "needs-subject-file": `Conformant${scope}, except for checks that need more hooks`,
+    "needs-subject-file": `Conformant${scope}, except for checks that ${skipped}`,
     conformant: `Conformant${scope}`,
   };
   const named = report.subjects.filter((subject) => {

@@ -2,6 +2,7 @@
 
 import { afterAll, beforeAll, describe, type RunnerTestSuite, test, vi } from "vitest";
 import type { TestContext } from "vitest";
+import { weakenedLines } from "../report/run-size.ts";
 import { requirements as suite } from "../requirements/index.ts";
 import { profiles, type Requirement } from "../requirements/requirement.ts";
 import { describeRequirement } from "../run/describe-requirement.ts";
@@ -132,6 +133,7 @@ function declareRun(
       stopCapturing();
       const name = safeName(subject.name);
       for (const line of warningLines(name, results)) printToStderr(line);
+      for (const line of weakenedLines(prepared)) printToStderr(`${name}: ${line}`);
       for (const line of untestedLines(name, untested)) printToStderr(line);
       if (loop.error !== undefined) throw new CannotRunError(loop.error);
     };

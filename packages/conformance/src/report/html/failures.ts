@@ -5,7 +5,7 @@ import { failureText } from "../failure-text.ts";
 import { type Markup, markup } from "../markup.ts";
 import { replayCommand } from "../replay-command.ts";
 import type { Report, RequirementReport, SubjectReport } from "../../verdict/report.ts";
-import { untestedLines } from "../run-size.ts";
+import { untestedLines, weakenedLines } from "../run-size.ts";
 import { shortTraceLines } from "../trace-lines.ts";
 import { sentence, trace } from "./detail.ts";
 import { plural } from "../../checks/scenarios/plural.ts";
@@ -104,7 +104,7 @@ function explained({ explanation }: RequirementReport): Markup | undefined {
 /** Missing hooks, and the remarks of checks, such as a time limit that cut one short. */
 export function untestedSection({ subjects }: Report): readonly Markup[] {
   const items = subjects.flatMap((subject) =>
-    untestedLines(subject).map(
+    [...weakenedLines(subject), ...untestedLines(subject)].map(
       (line) => markup`<li><bdi>${subject.name}</bdi>: <bdi>${line}</bdi></li>`,
     ),
   );
