@@ -9,7 +9,7 @@ import { BackendError } from "@engenho/sdk";
 import { isClusterFile, readOneFace } from "../cluster-file/read-cluster-file.ts";
 import { type Command, Findings, UsageError } from "../command.ts";
 import { distinctParts } from "../mix/parts.ts";
-import { testingOf } from "../mix/suite-plugin.ts";
+import { checkTestable } from "../mix/suite-plugin.ts";
 import { isSuiteInstalled, suitePackage } from "../suite-package.ts";
 
 export const runSuite: Command = {
@@ -95,7 +95,7 @@ async function withMixes(
   const env = { ...environment, ENGENHO_BACKENDS: backends };
   for (const file of files) {
     const { store } = await readOneFace(file, { environment: env });
-    for (const part of distinctParts({ ...store.value, retired: [] })) testingOf(part);
+    for (const part of distinctParts({ ...store.value, retired: [] })) checkTestable(part);
   }
   const plugin = join(import.meta.dirname, `../mix/suite-plugin${extname(import.meta.filename)}`);
   const args = values.map((value) => (files.includes(value) ? `mix:${value}` : value));

@@ -28,7 +28,7 @@ export async function main(
   protectArguments(args);
   const subcommand = subcommands.find(({ name }) => name === args[0]);
   try {
-    if (subcommand !== undefined) return await subcommand.run(args.slice(1), terminal);
+    if (subcommand !== undefined) return await subcommand.run(args.slice(1), terminal, output);
     const parsed = parseArguments(args);
     return parsed.print === undefined
       ? await run(parsed, terminal, output)

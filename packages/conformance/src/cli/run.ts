@@ -1,5 +1,7 @@
 /** Runs the suite for the command: loads the subjects, shows progress and writes the reports. */
 
+import { existsSync } from "node:fs";
+import { UsageError } from "@engenho/sdk/internal";
 import { waivableRules } from "../checks/waived-rules.ts";
 import { type Invocation, limitOptions, replayCommand } from "../report/replay-command.ts";
 import { filesOf } from "../report/report-files.ts";
@@ -20,13 +22,21 @@ import { errorLine } from "../subject/error-line.ts";
 import { safeName } from "../subject/safe-text.ts";
 import type { Report } from "../verdict/report.ts";
 import { commandAsRun } from "./command-as-run.ts";
+import { editDistance } from "./edit-distance.ts";
 import { readLastFailures, recordFailures } from "./last-failures.ts";
 import { noteTarget, removeKept } from "./leftovers.ts";
 import { type Arguments, workerCount } from "./parse-arguments.ts";
 import { createProgress, type Progress, type Replay } from "./progress.ts";
 import { prepareReportDirectory } from "./report-directory.ts";
 import type { RunOutput } from "./run-output.ts";
-import { argumentNames, loadProgramTarget, loadTargets, type Target } from "./targets.ts";
+import { subcommands } from "./subcommands.ts";
+import {
+  argumentNames,
+  loadProgramTarget,
+  loadTargets,
+  noticeLines,
+  type Target,
+} from "./targets.ts";
 import type { Terminal } from "./terminal.ts";
 
 /** A run whose subjects have been loaded. */
@@ -77,6 +87,7 @@ export async function run(
   };
   const progress = createProgress(terminal, parsed.verbose, replay, record.selected);
   terminal.line(terminal.paint.dim(`conformance ${kitVersion()}, seed ${seed}`));
+  for (const line of noticeLines(targets)) terminal.line(line);
 
   const noted = await Promise.all(targets.map(noteTarget));
   const print = (line: string): void => terminal.line(line);
@@ -93,9 +104,18 @@ export async function run(
 async function load(parsed: Arguments): Promise<Target[]> {
   // Start it first, because importing a subject already runs its code.
   startWatchdog(resolveSettings(parsed).timeoutMs);
+  for (const text of parsed.subjects) refuseMistypedSubcommand(text);
   const targets = await loadTargets(parsed.subjects, parsed.backends);
   if (parsed.program !== undefined) targets.push(await loadProgramTarget(parsed.program));
   return targets;
+}
+
+function refuseMistypedSubcommand(path: string): void {
+  if (!/^[a-z]+$/.test(path) || existsSync(path)) return;
+  const near = subcommands.find(({ name }) => editDistance(path, name) <= 2);
+  if (near !== undefined) {
+    throw new UsageError(`${path}: there is no such file; did you mean \`${near.name}\`?`);
+  }
 }
 
 function planRun(parsed: Arguments, targets: readonly Target[]): Plan {

@@ -7,6 +7,13 @@ import type { Terminal } from "./terminal.ts";
  */
 export type ExitStatus = 0 | 1 | 2;
 
+/** Lets a subcommand remove its stores after Ctrl-C. */
+interface Interruption {
+  /** While this is set, a signal aborts `stopping` instead of ending the process. */
+  hasStores: boolean;
+  readonly stopping: AbortSignal;
+}
+
 /** A subcommand of `conformance`. */
 export interface Subcommand {
   /** For example `explain`. */
@@ -19,5 +26,5 @@ export interface Subcommand {
    * Runs with the arguments after its name. `main` prints a UsageError or CannotRunError as one
    * line.
    */
-  run(args: readonly string[], terminal: Terminal): Promise<ExitStatus>;
+  run(args: readonly string[], terminal: Terminal, interruption: Interruption): Promise<ExitStatus>;
 }

@@ -8,19 +8,20 @@ import { extname, isAbsolute, join, relative } from "node:path";
 import { hasScheme } from "@engenho/sdk/plugins";
 import { UsageError } from "@engenho/sdk/internal";
 import type { SubjectReport } from "../verdict/report.ts";
-import { addressSubject, labelOf } from "../subject/address-subject.ts";
+import { addressSubject, labelOf, noticeOf } from "../subject/address-subject.ts";
 import { loadSubject } from "../subject/load-subject.ts";
 import { programSubject, redactWord } from "../subject/program/program-subject.ts";
+import { safeName, safeText } from "../subject/safe-text.ts";
 import { shownAddress } from "../subject/shown-address.ts";
 import type { Subject } from "../subject/subject.ts";
 import type { ProgramSource } from "../subject/subject-source.ts";
-import { editDistance } from "./edit-distance.ts";
-import { subcommands } from "./subcommands.ts";
 
 export interface Target {
   readonly subject: Subject;
   /** How reports and replay commands refer to it. */
   readonly label: Pick<SubjectReport, "module" | "address" | "program">;
+  /** What a run will create in the system. */
+  readonly notice?: string | undefined;
 }
 
 /** @param backends The values of `--backend`. */
@@ -34,15 +35,21 @@ export async function loadTargets(
       const source = { address: text, backends };
       const subject = await addressSubject(source);
       const address = await labelOf(source);
-      targets.push({ subject, label: { address } });
+      targets.push({ subject, label: { address }, notice: await noticeOf(source) });
     } else {
       refuseClusterFile(text);
-      refuseMistypedSubcommand(text);
       refuseMissingDirectory(text);
       targets.push({ subject: await loadSubject(text), label: { module: shortPath(text) } });
     }
   }
   return targets;
+}
+
+/** The lines to print before the first store is created. */
+export function noticeLines(targets: readonly Target[]): string[] {
+  return targets.flatMap(({ subject, notice }) =>
+    notice === undefined ? [] : [`${safeName(subject.name)}: ${safeText(notice)}`],
+  );
 }
 
 export async function loadProgramTarget(source: ProgramSource): Promise<Target> {
@@ -81,14 +88,6 @@ function refuseMissingDirectory(path: string): void {
   throw new UsageError(
     `${path}: there is no such file or directory; write dir:${path} to test the directory backend there`,
   );
-}
-
-function refuseMistypedSubcommand(path: string): void {
-  if (!/^[a-z]+$/.test(path) || existsSync(path)) return;
-  const near = subcommands.find(({ name }) => editDistance(path, name) <= 2);
-  if (near !== undefined) {
-    throw new UsageError(`${path}: there is no such file; did you mean \`${near.name}\`?`);
-  }
 }
 
 /** Makes a path inside the working directory relative, so that reports do not reveal the rest. */

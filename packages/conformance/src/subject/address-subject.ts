@@ -1,9 +1,8 @@
 /** Builds a subject from a store address, using the plugin's `testing` member. */
 
 import type { StoreLocation } from "@engenho/sdk";
-import { pluginModules, protectAddress } from "@engenho/sdk/internal";
+import { pluginModules, protectAddress, unprotectAddress } from "@engenho/sdk/internal";
 import { hasScheme, PluginRegistry, type ResolvedAddress } from "@engenho/sdk/plugins";
-import { redactAddress } from "@engenho/sdk";
 import { CannotRunError } from "./cannot-run-error.ts";
 import { errorLine } from "./error-line.ts";
 import { type AddressSubject, pluginModule } from "./package-of.ts";
@@ -21,6 +20,8 @@ export async function addressSubject(source: AddressSource): Promise<Subject> {
   const { address } = source;
   protectAddress(address);
   const { scheme, plugin, registry } = await resolveAddress(source);
+  const shown = shownAddress(address, plugin.help);
+  if (shown === address) unprotectAddress(address);
   const locate = async (text: string): Promise<StoreLocation> => {
     const resolved = await registry.resolve(text);
     if (resolved.scheme === scheme) return resolved.location;
@@ -30,7 +31,7 @@ export async function addressSubject(source: AddressSource): Promise<Subject> {
   };
   const subject: AddressSubject = {
     ...(await scratchSubject({ scheme, address, testing: plugin.testing, locate })),
-    name: redactAddress(hasScheme(address) ? address : `${scheme}:${address}`).replace(/:$/, ""),
+    name: (hasScheme(address) ? shown : `${scheme}:${shown}`).replace(/:$/, ""),
     [pluginModule]: pluginModules.get(plugin),
   };
   rememberSource(subject, source);
@@ -40,6 +41,11 @@ export async function addressSubject(source: AddressSource): Promise<Subject> {
 /** The address as output may show it, given what its plugin says about its form. */
 export async function labelOf(source: AddressSource): Promise<string> {
   return shownAddress(source.address, (await resolveAddress(source)).plugin.help);
+}
+
+/** What the plugin says that a run will create. */
+export async function noticeOf(source: AddressSource): Promise<string | undefined> {
+  return await (await resolveAddress(source)).plugin.testing?.notice?.(source.address);
 }
 
 type Resolved = ResolvedAddress & { readonly registry: PluginRegistry };

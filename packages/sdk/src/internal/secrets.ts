@@ -14,6 +14,11 @@ export function protectAddress(address: string): void {
   if (redactAddress(address) !== address) addresses.add(address);
 }
 
+/** For an address whose plugin has shown that it has no secret. */
+export function unprotectAddress(address: string): void {
+  addresses.delete(address);
+}
+
 /** Almost any argument may be an address that an error message is about to quote. */
 export function protectArguments(args: readonly string[]): void {
   for (const [index, arg] of args.entries()) {
