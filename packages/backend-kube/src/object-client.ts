@@ -6,6 +6,7 @@
 import { BackendError, ForeignObjectError, formatReference } from "@engenho/sdk";
 import type { Expected, ResourceRef, StoredEntry, Written } from "@engenho/sdk";
 import { apiError, dataOf, isInvalidField, warningsOf } from "./api/api-error.ts";
+import { createNamespace } from "./api/namespaces.ts";
 import { collectionPath } from "./api/served-kinds.ts";
 import { clusterRestored } from "./feed.ts";
 import { servedVersionOf } from "./objects/applied-manifest.ts";
@@ -84,7 +85,7 @@ export class ObjectClient {
   }
 
   async apply(entry: StoredEntry, manifest: Mapping, expected: Expected): Promise<Written> {
-    const { client, adopt, createNamespaces } = this.#parts;
+    const { client, adopt, createNamespaces, prefix } = this.#parts;
     const { kind, version: watchedBefore } = this.#source;
     const path = this.#path(servedVersionOf(manifest, kind)) + applyQuery;
     // A caller that expects a revision means the store's own object, so nothing is adopted then.
@@ -103,7 +104,8 @@ export class ObjectClient {
       }
       const error = apiError(response.status, response.text, "unknown");
       if (attempt >= maxAttempts) throw error;
-      if (error.field === "namespace" && createNamespaces) await this.#createNamespace();
+      if (error.field === "namespace" && createNamespaces)
+        await createNamespace(client, placeOf(this.#ref, prefix).namespace, prefix);
       else if (response.status !== 409) throw error;
     }
   }
@@ -212,17 +214,6 @@ export class ObjectClient {
     if (known !== undefined && String(known.version) === object.metadata.resourceVersion)
       return known;
     return readObject(object, this.#source.kind, this.#parts);
-  }
-
-  async #createNamespace(): Promise<void> {
-    const { client, prefix } = this.#parts;
-    const body = JSON.stringify({ metadata: { name: placeOf(this.#ref, prefix).namespace } });
-    const { status, text } = await client.send({
-      method: "POST",
-      path: "/api/v1/namespaces",
-      body,
-    });
-    if (status >= 300 && status !== 409) throw apiError(status, text, "none");
   }
 
   #path(version?: string): string {

@@ -1,8 +1,11 @@
 /** Addresses of Kubernetes clusters: `kube:` and `kube:context`. */
 
-import { type BackendPlugin, invalidAddress, parameter, parseAddress } from "@engenho/sdk";
-import { withoutUndefined } from "@engenho/sdk/internal";
+import type { BackendPlugin } from "@engenho/sdk";
+import { findEndpoint } from "./access/find-access.ts";
+import { parseKubeAddress } from "./address.ts";
 import { openKubeBackend } from "./open-kube-backend.ts";
+import { scratchOf, testing } from "./testing/hooks.ts";
+import { openScratch } from "./testing/scratch-store.ts";
 
 /**
  * Opens `kube:` (the current kubeconfig context) and `kube:context`, with the parameters `store`,
@@ -16,31 +19,22 @@ export const plugin: BackendPlugin = {
       "the store's objects in a cluster; parameters: store, namespaces, kinds, adopt, createNamespaces, reads, timeout",
     ],
   ],
-  parse(address, { environment }) {
-    const { target: context, parameters } = parseAddress(address, {
-      store: parameter.text,
-      namespaces: parameter.list,
-      kinds: parameter.list,
-      adopt: parameter.boolean,
-      createNamespaces: parameter.boolean,
-      reads: parameter.oneOf("linearizable", "read-your-writes"),
-      timeout: parameter.duration,
-    });
-    if (context.startsWith("//")) {
-      throw invalidAddress(
-        "kube: is followed by a kubeconfig context, not a host: write kube:CONTEXT",
-      );
+  parse(text, { environment }) {
+    const address = parseKubeAddress(text);
+    const { context, store, scratch, options } = address;
+    if (scratch !== undefined) {
+      return {
+        key: `kube:${context ?? ""}?scratch=${scratch}`,
+        endpoint: findEndpoint(context, environment),
+        open: async ({ endpoint }) => openScratch(await scratchOf(address, environment), endpoint),
+      };
     }
-    const { store = "engenho", timeout, ...rest } = parameters;
-    const settings = withoutUndefined({ ...rest, timeoutMs: timeout });
     return {
-      key: `kube:${context}?store=${store}`,
-      settings,
+      key: `kube:${context ?? ""}?store=${store}`,
+      settings: { ...options },
       open: () =>
-        openKubeBackend(
-          { ...settings, store, ...(context !== "" && { context }) },
-          { environment },
-        ),
+        openKubeBackend({ ...options, store, ...(context && { context }) }, { environment }),
     };
   },
+  testing,
 };

@@ -13,8 +13,8 @@ export interface StoreParts {
   /** The value of the store's label. */
   readonly store: string;
   /**
-   * Only tests set it. It is prepended to namespaces and cluster-scoped names, so that many stores
-   * can share a cluster.
+   * Only test stores have one. It is prepended to namespaces and cluster-scoped names, so that many
+   * stores can share a cluster.
    */
   readonly prefix: string;
   readonly kinds: readonly string[] | undefined;

@@ -17,6 +17,7 @@ import {
 } from "@engenho/testbed";
 import { afterAll, onTestFinished } from "vitest";
 import { createKubeBackend, type KubeBackendOptions } from "../src/index.ts";
+import type { KubeObject } from "../src/objects/kube-object.ts";
 import { type SendRequest, requester } from "./request.ts";
 
 /** Starts a cluster for the tests of one file. Undefined if the machine lacks the servers. */
@@ -124,4 +125,19 @@ export async function guestKubeconfig(plane: ControlPlane, namespace: string): P
   const path = `${plane.kubeconfig}-${namespace}`;
   await writeFile(path, JSON.stringify(config));
   return path;
+}
+
+/** One line for each namespace and each ConfigMap outside kube-system, with its version. */
+export async function clusterContents(plane: ControlPlane): Promise<string[]> {
+  const lines: string[] = [];
+  for (const kind of ["Namespace", "ConfigMap"]) {
+    const path = `/api/v1/${kind.toLowerCase()}s`;
+    const { items } = await requester(plane)<{ items: KubeObject[] }>("GET", path);
+    for (const { namespace = "", name, resourceVersion } of items.map((each) => each.metadata)) {
+      // The server creates its own namespaces and ConfigMaps at some time after it is ready.
+      if (!(namespace || name).startsWith("kube-"))
+        lines.push(`${kind} ${namespace}/${name} ${resourceVersion}`);
+    }
+  }
+  return lines;
 }

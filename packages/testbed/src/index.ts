@@ -44,5 +44,6 @@ export { type Mysql, startMysql } from "./mysql/start-mysql.ts";
 export { valkey } from "./servers/valkey.ts";
 export { startValkey, type Valkey } from "./valkey/start-valkey.ts";
 export { type GoSuite, goSuiteForTests, pythonClientForTests } from "./servers/client-suites.ts";
+export { suiteByAddress } from "./suite-by-address.ts";
 export { suiteShare } from "./suite-share.ts";
 export { binFlags, conformanceBin, engenhoBin } from "./run/commands.ts";

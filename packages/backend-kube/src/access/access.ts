@@ -2,11 +2,13 @@
 
 import { readFile } from "node:fs/promises";
 import type { ConnectionOptions } from "node:tls";
-import { BackendError } from "@engenho/sdk";
+import { BackendError, type TcpEndpoint } from "@engenho/sdk";
 
 export interface Access {
   /** `https://host:6443`. A gateway's URL may have a path, which precedes the API's paths. */
   readonly server: URL;
+  /** Where to connect instead. The certificate must still be that of `server`. */
+  readonly relay?: TcpEndpoint | undefined;
   /** The namespace for manifests that name none. Default `default`. */
   readonly namespace?: string | undefined;
   /** The TLS options for a new connection. */
@@ -18,6 +20,10 @@ export interface Access {
    *   then not used.
    */
   authorization(wasRefused: boolean): Promise<string | undefined>;
+}
+
+export function endpointOf({ hostname, port }: URL): TcpEndpoint {
+  return { host: hostname.replace(/^\[(.*)\]$/, "$1"), port: Number(port || 443) };
 }
 
 /** The `status` of an ExecCredential. */

@@ -4,11 +4,11 @@ import { existsSync, readFileSync } from "node:fs";
 import { homedir } from "node:os";
 import { delimiter, join } from "node:path";
 import type { ConnectionOptions } from "node:tls";
-import { BackendError } from "@engenho/sdk";
+import { BackendError, type TcpEndpoint } from "@engenho/sdk";
 import { warnOfIgnoredProxy, warnOfIgnoredVariable } from "@engenho/sdk/internal";
 import type { KubeBackendOptions } from "../kube-options.ts";
-import { type Access, readCredentialFile, tokenFile } from "./access.ts";
-import { kubeconfigAccess } from "./kubeconfig.ts";
+import { type Access, endpointOf, readCredentialFile, tokenFile } from "./access.ts";
+import { kubeconfigAccess, readContext } from "./kubeconfig.ts";
 
 /** Variables that change what kubectl does, with the advice for each. */
 const ignoredVariables: Readonly<Record<string, string>> = {
@@ -46,11 +46,28 @@ export async function findAccess(
     warnOfIgnoredProxy(environment, access.server);
     return access;
   }
+  throw noKubeconfig(paths, kubeconfig === undefined ? undefined : "check the path");
+}
+
+/** Where the server of a kubeconfig's context accepts connections. */
+export function findEndpoint(
+  context: string | undefined,
+  environment: NodeJS.ProcessEnv,
+): TcpEndpoint {
+  const paths = defaultPaths(environment);
+  const found = readContext(paths, context);
+  if (found === undefined) throw noKubeconfig(paths);
+  return endpointOf(found.server);
+}
+
+function noKubeconfig(
+  paths: readonly string[],
+  remedy: string = "set KUBECONFIG to its path",
+): BackendError {
   const place =
     paths.length > 0 ? ` at ${paths.join(", ")}` : ", and the user has no home directory";
-  const remedy = kubeconfig === undefined ? "set KUBECONFIG to its path" : "check the path";
   const reason = `there is no kubeconfig${place}; ${remedy}`;
-  throw new BackendError("unavailable", reason, { outcome: "none", retryable: false });
+  return new BackendError("unavailable", reason, { outcome: "none", retryable: false });
 }
 
 function defaultPaths(environment: NodeJS.ProcessEnv): string[] {

@@ -1,6 +1,6 @@
 /** Reads kubeconfig files as kubectl does. */
 
-import { readFile } from "node:fs/promises";
+import { readFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import type { ConnectionOptions } from "node:tls";
 import { BackendError, readYaml, writeJson } from "@engenho/sdk";
@@ -33,11 +33,18 @@ type Kubeconfig = { readonly [Name in List]?: readonly Entry[] | null } & {
   readonly directory: string;
 };
 
+/** A context, with the entries that it names. */
+interface Context {
+  readonly server: URL;
+  readonly clusterEntry: Entry;
+  readonly userEntry: Entry;
+  readonly namespace: string | undefined;
+}
+
 const unsupportedFields = ["proxy-url", "auth-provider", "as"];
 
 /**
- * The access that a context describes, or undefined if none of the files exists. If several files
- * define a name, the first one wins.
+ * The access that a context describes, or undefined if none of the files exists.
  *
  * @throws BackendError `unavailable` that says what is missing or not supported.
  */
@@ -45,7 +52,13 @@ export async function kubeconfigAccess(
   paths: readonly string[],
   contextName?: string,
 ): Promise<Access | undefined> {
-  const files = (await Promise.all(paths.map(readConfig))).filter((file) => file !== undefined);
+  const context = readContext(paths, contextName);
+  return context && (await accessOf(context));
+}
+
+/** If several files define a name, the first one wins. */
+export function readContext(paths: readonly string[], contextName?: string): Context | undefined {
+  const files = paths.map(readConfig).filter((file) => file !== undefined);
   if (files.length === 0) return undefined;
   const refuse = (problem: string): never => {
     const reason = `the kubeconfig ${paths.join(":")} ${problem}`;
@@ -62,13 +75,22 @@ export async function kubeconfigAccess(
   const current = contextName ?? files.map((file) => file["current-context"]).find(Boolean);
   if (current === undefined) return refuse("has no current-context; name the context to use");
   const { cluster = "", user, namespace } = find("contexts", current).context ?? {};
-  const userEntry = user ? find("users", user) : { name: "", directory: "" };
-  return { ...(await accessOf(find("clusters", cluster), userEntry, refuse)), namespace };
+  const userEntry: Entry = user ? find("users", user) : { name: "", directory: "" };
+  const clusterEntry = find("clusters", cluster);
+  const server = serverOf(clusterEntry.cluster ?? {}, userEntry.user ?? {});
+  if (!server.startsWith("https://") || !URL.canParse(server))
+    return refuse(`has the server "${server}", which must be a URL that begins with https://`);
+  const unsupported = unsupportedFields.find(
+    (field) => clusterEntry.cluster?.[field] ?? userEntry.user?.[field],
+  );
+  if (unsupported !== undefined)
+    return refuse(`has the field ${unsupported}, which is not supported`);
+  return { server: new URL(server), clusterEntry, userEntry, namespace };
 }
 
-async function readConfig(path: string): Promise<Kubeconfig | undefined> {
+function readConfig(path: string): Kubeconfig | undefined {
   try {
-    const bytes = await readFile(path);
+    const bytes = readFileSync(path);
     const json = /\S/.test(bytes.toString()) ? writeJson(readYaml(bytes)) : "{}";
     const config = JSON.parse(Buffer.from(json).toString()) as Kubeconfig;
     return { ...config, directory: dirname(resolve(path)) };
@@ -79,26 +101,17 @@ async function readConfig(path: string): Promise<Kubeconfig | undefined> {
   }
 }
 
-async function accessOf(
-  clusterEntry: Entry,
-  userEntry: Entry,
-  refuse: (problem: string) => never,
-): Promise<Access> {
+async function accessOf({ server, clusterEntry, userEntry, namespace }: Context): Promise<Access> {
   const cluster: Cluster = clusterEntry.cluster ?? {};
   const user: User = userEntry.user ?? {};
   const { directory } = userEntry;
-  const server = serverOf(cluster, user);
-  if (!server.startsWith("https://") || !URL.canParse(server))
-    return refuse(`has the server "${server}", which must be a URL that begins with https://`);
-  const unsupported = unsupportedFields.find((field) => cluster[field] ?? user[field]);
-  if (unsupported !== undefined)
-    return refuse(`has the field ${unsupported}, which is not supported`);
   const ca = await pemOf(cluster, "certificate-authority", clusterEntry.directory);
   const exec = hasStaticCredential(user) ? undefined : user.exec;
   const plugin = exec && cached(() => runPlugin(exec, directory, clusterInfoOf(cluster, ca)));
   const file = user["tokenFile"] ? tokenFile(resolve(directory, user["tokenFile"])) : undefined;
   return {
-    server: new URL(server),
+    server,
+    namespace,
     async tls(): Promise<ConnectionOptions> {
       const issued = await plugin?.(false);
       const cert =

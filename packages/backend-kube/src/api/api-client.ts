@@ -7,7 +7,7 @@ import type { Access } from "../access/access.ts";
 import { Connections } from "./connections.ts";
 
 export interface ApiRequest {
-  readonly method?: "GET" | "POST" | "PATCH" | "DELETE";
+  readonly method?: "GET" | "POST" | "PUT" | "PATCH" | "DELETE";
   /** The path and query, starting at `/api` or `/apis`. */
   readonly path: string;
   readonly body?: string;

@@ -8,7 +8,7 @@ import * as http2 from "node:http2";
 import { connect, type ConnectionOptions, type TLSSocket } from "node:tls";
 import { BackendError } from "@engenho/sdk";
 import { clientTlsOptions } from "@engenho/sdk/internal";
-import type { Access } from "../access/access.ts";
+import { type Access, endpointOf } from "../access/access.ts";
 
 /** A connection that does not answer a ping within this time is dead. */
 const pingMs = 7_500;
@@ -124,9 +124,8 @@ export class Connections {
   }
 
   #openSocket(options: ConnectionOptions): TLSSocket {
-    const { hostname, port } = this.#access.server;
-    const host = hostname.replace(/^\[(.*)\]$/, "$1");
-    const socket = connect({ ...options, host, port: Number(port || 443), ALPNProtocols: ["h2"] });
+    const { host, port } = this.#access.relay ?? endpointOf(this.#access.server);
+    const socket = connect({ ...options, host, port, ALPNProtocols: ["h2"] });
     this.#sockets.add(socket);
     return socket.once("close", () => this.#sockets.delete(socket));
   }
