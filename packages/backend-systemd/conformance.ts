@@ -1,7 +1,7 @@
 /** The conformance subjects of the systemd backends. They run on a real systemd in namespaces. */
 
 // Import this first: it patches node:fs, and the SDK captures those functions when it loads.
-import { follow, losePower } from "./test/volatile-disk.ts";
+import { checkPatched, follow, losePower } from "./test/volatile-disk.ts";
 import { createHash } from "node:crypto";
 import { cpSync, existsSync, mkdirSync, readdirSync, rmSync } from "node:fs";
 import { stat, truncate as truncateFile } from "node:fs/promises";
@@ -22,6 +22,9 @@ import {
 
 /** Passes the root directory of the running systemd to child processes. */
 const variable = "ENGENHO_SYSTEMD_ROOT";
+
+// Child processes simulate no power loss, so they may load the SDK first.
+if (process.env[variable] === undefined) await checkPatched();
 
 // Boot before any requirement runs, so that the machine is not reported as its leak. It stops with
 // this process.

@@ -6,10 +6,16 @@ import { join } from "node:path";
 import {
   conformanceBin,
   etcd,
+  findServer,
   kubeApiserver,
   nomad,
   postgres,
+  openWorkspace,
   serverForTests,
+  startControlPlane,
+  startEtcd,
+  startNomad,
+  startPostgres,
 } from "@engenho/testbed";
 import { expect, onTestFinished, test } from "vitest";
 import { problem as noSystemd } from "../../packages/backend-systemd/test/support.ts";
@@ -40,11 +46,63 @@ async function writeSubject(directory: string, name: string): Promise<string> {
   return path;
 }
 
+/** A directory whose `restore` leaves out the snapshot's first resource. */
+const droppingPlugin = `import { plugin as dir } from "@engenho/backend-fs";
+import { decodeSnapshot, encodeSnapshot, wrapBackend } from "@engenho/sdk";
+const inner = (address) => address.replace("drops:", "dir:");
+export const plugin = {
+  version: 1,
+  parse(address, context) {
+    const location = dir.parse(inner(address), context);
+    const open = async (options) => {
+      const store = await location.open(options);
+      const restore = (bytes) => store.restore(encodeSnapshot(decodeSnapshot(bytes).slice(1)));
+      return wrapBackend(store, { restore });
+    };
+    return { ...location, open };
+  },
+  testing: {
+    scratch: (address, name) => dir.testing.scratch(inner(address), name).replace("dir:", "drops:"),
+    destroy: (address) => dir.testing.destroy(inner(address)),
+  },
+};`.replace(/"(@engenho\/[\w-]+)"/g, (_, name) => JSON.stringify(import.meta.resolve(name)));
+
+test.skipIf(!canRun)("it takes addresses, and names a plugin that drops a resource", async () => {
+  await using workspace = await openWorkspace();
+  await using cluster = await startEtcd({ server: await findServer(etcd) });
+  await using database = await startPostgres(await findServer(postgres));
+  await using scheduler = await startNomad();
+  const found = { server: await findServer(kubeApiserver), etcd: await findServer(etcd) };
+  await using plane = await startControlPlane(found);
+  const { directory } = workspace;
+  const env = { ...process.env, KUBECONFIG: plane.kubeconfig, XDG_CACHE_HOME: directory };
+  const interop = (...args: string[]) =>
+    runCommand(process.execPath, [conformanceBin, "interop", ...args], directory, env);
+
+  const shipped = await interop(
+    "dir:./data",
+    `etcd://${new URL(cluster.endpoints[0] ?? "").host}/shop`,
+    database.address,
+    `nomad://${new URL(scheduler.address).host}`,
+    "kube:tests",
+  );
+  expect(shipped.code, shipped.output).toBe(0);
+  expect(shipped.output).toMatch(/^1 +dir:\.\/data( +identical){5}$/m);
+  expect(shipped.output).toContain(`3  ${database.address} `);
+  expect(shipped.output.split("\n").length).toBeLessThan(25);
+
+  await writeFile(join(directory, "drops.mjs"), droppingPlugin);
+  const broken = await interop("dir:./data", "drops:./data", "--backend", "drops=./drops.mjs");
+  expect(broken.code, broken.output).toBe(1);
+  expect(broken.output).toContain("Changes even its own snapshot: drops:./data.");
+});
+
 test.skipIf(!canRun)("snapshots are identical between backends that share a kind", async () => {
   const directory = await mkdtemp(join(tmpdir(), "engenho-interop-"));
   onTestFinished(() => rm(directory, { recursive: true }));
   const subjects = await Promise.all(backends.map((name) => writeSubject(directory, name)));
-  const args = [conformanceBin, "interop", ...subjects, "--report", directory];
+  const patch = ["--import", join(repository, "packages/backend-systemd/test/volatile-disk.ts")];
+  const args = [...patch, conformanceBin, "interop", ...subjects, "--report", directory];
   const { code, output } = await runCommand(process.execPath, args, repository);
   expect(code, output).toBe(0);
 

@@ -1,7 +1,7 @@
 /** Addresses of directories: `./data`, and `dir:./data?durability=process`. */
 
 import { existsSync, realpathSync } from "node:fs";
-import { rm } from "node:fs/promises";
+import { rm, stat, truncate } from "node:fs/promises";
 import { dirname, join, relative, resolve } from "node:path";
 import {
   BackendError,
@@ -11,6 +11,7 @@ import {
   parseAddress,
 } from "@engenho/sdk";
 import { copyDirectory } from "@engenho/sdk/files";
+import { layoutToRead } from "./choose-layout.ts";
 import { lateThreadRunner } from "./commit/late-thread-runner.ts";
 import { type Disk, disk } from "./disk.ts";
 import { metaFile } from "./internal-directories.ts";
@@ -85,6 +86,11 @@ export const plugin: BackendPlugin = {
     async copy(from, to) {
       const source = parseDirectory(from, ".").root;
       if (existsSync(source)) copyDirectory(source, parseDirectory(to, ".").root);
+    },
+    async truncate(address, ref) {
+      const { root } = parseDirectory(address, ".");
+      const path = join(root, (await layoutToRead(root)).pathOf(ref));
+      await truncate(path, Math.floor((await stat(path)).size / 2));
     },
   },
 };

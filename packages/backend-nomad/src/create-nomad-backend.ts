@@ -12,6 +12,8 @@ import { checkOptions, type NomadBackendOptions } from "./nomad-options.ts";
 /** The backend's name in errors and diagnostics. */
 const backendName = "nomad-http";
 
+const defaultTimeoutMs = 10_000;
+
 /** Nomad's default `job_max_source_size`. Servers drop larger sources. */
 const maxBodyBytes = 1_000_000;
 
@@ -41,7 +43,7 @@ export async function openWithPrefix(
   reads: Capabilities["reads"] = "read-your-writes",
 ): Promise<StoreBackend> {
   checkOptions(options);
-  const { namespace, timeoutMs = 10_000 } = options;
+  const { namespace, timeoutMs = defaultTimeoutMs } = options;
   const defaultNamespace = namespace ?? "default";
   const client = new ApiClient(options, timeoutMs, prefix === "" ? poolSize : scratchPoolSize);
   const driver = new NomadDriver({
@@ -61,6 +63,8 @@ export async function openWithPrefix(
       name: backendName,
       adapters: [nomadJson],
       feedTimeoutMs: timeoutMs,
+      // A test store allows for slow responses, but must notice a silent stream as soon as others.
+      ...(prefix !== "" && { idleSyncMs: defaultTimeoutMs }),
       capabilities: {
         durability: "process",
         reads,

@@ -1,18 +1,15 @@
-/**
- * The conformance suite on a real Nomad server with default limits: quick mode, or full size with
- * `SOAK=true`.
- */
+/** The `conformance` command on a real Nomad server with default limits. */
 
-import { conformance } from "@engenho/conformance/vitest";
+import { startNomad, suiteByAddress } from "@engenho/testbed";
 import { expect, test } from "vitest";
 import { server } from "./support.ts";
 
-const settings = { strict: true, seed: Number(process.env["SEED"]), timeoutMs: 120_000 };
-const size = process.env["SOAK"] === "true" ? {} : { quick: true };
-
-test.skipIf(server === undefined)("the server is a real Nomad", () => {
-  expect(server?.version).toMatch(/^\d+\.\d+/);
-});
-
-if (server !== undefined)
-  conformance((await import("../conformance.ts")).default, { ...settings, ...size });
+test.skipIf(server === undefined)(
+  "the command passes every requirement",
+  { timeout: 3_600_000 },
+  async () => {
+    await using cluster = await startNomad({ server });
+    const run = await suiteByAddress(`nomad://${new URL(cluster.address).host}`);
+    expect(run, run.output).toMatchObject({ status: 0, notPassed: [] });
+  },
+);

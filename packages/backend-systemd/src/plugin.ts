@@ -1,6 +1,12 @@
 /** Addresses of this machine's systemd: `systemd:`, `systemd:user` and `systemd:pods`. */
 
-import { type BackendPlugin, invalidAddress, parameter, parseAddress } from "@engenho/sdk";
+import {
+  BackendError,
+  type BackendPlugin,
+  invalidAddress,
+  parameter,
+  parseAddress,
+} from "@engenho/sdk";
 import { createSupervisedBackend } from "./create-supervised-backend.ts";
 import { createSystemdBackend } from "./create-systemd-backend.ts";
 
@@ -45,4 +51,14 @@ export const plugin: BackendPlugin = {
       open: ({ readOnly = false }) => createSystemdBackend({ ...parameters, userUnits, readOnly }),
     };
   },
+  testing: { scratch: refuseTesting, destroy: refuseTesting },
 };
+
+function refuseTesting(): never {
+  const problem =
+    "systemd cannot be tested by its address, because the suite would start services on this host";
+  throw new BackendError(
+    "unsupported",
+    `${problem}: to check your store, run engenho doctor on it`,
+  );
+}

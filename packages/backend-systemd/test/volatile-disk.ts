@@ -5,6 +5,7 @@
 
 import fs from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
+import { tmpdir } from "node:os";
 import { dirname, join, relative } from "node:path";
 import type { StoreContext } from "@engenho/conformance";
 
@@ -19,6 +20,24 @@ let losses = 0;
 /** Calls `step` before each change and sync below this directory. */
 export function follow(directory: string, step: StoreContext["step"]): void {
   steps.set(directory, step);
+}
+
+/** Throws if the SDK had already captured Node's own functions, whose syncs this module misses. */
+export async function checkPatched(): Promise<void> {
+  const { replaceFile } = await import("@engenho/sdk/files");
+  const directory = fs.mkdtempSync(join(tmpdir(), "engenho-patched-"));
+  let syncs = 0;
+  follow(directory, (kind) => void (kind === "sync" && syncs++));
+  try {
+    await replaceFile(join(directory, "probe"), new Uint8Array(1));
+  } finally {
+    steps.delete(directory);
+    fs.rmSync(directory, { recursive: true });
+  }
+  if (syncs > 0) return;
+  throw new Error(
+    `this subject must patch node:fs before the SDK loads: run node with --import ${import.meta.filename}`,
+  );
 }
 
 /**
