@@ -108,7 +108,7 @@ export const knownBugs: Readonly<Record<string, readonly string[]>> = {
   "CORE-114": ["serves reads from a store that has failed","marks the errors of a failed store as retryable"],
   "CORE-115": ["reports the state open after it has failed","has no lastError after it has failed"],
   "CORE-116": ["is empty when it is reopened after a failure"],
-  "CORE-117": ["splits a value only if it is too large before base64, not after"],
+  "CORE-117": ["refuses a body that is smaller than its assuredBodyBytes","cuts a body that is larger than its assuredBodyBytes, instead of refusing it","splits a value only if it is too large before base64, not after"],
   "CORE-118": ["sorts pages by kind, namespace and name, but continues after the joined key","loads only the first page","sorts pages by bytes, but compares with its cursor in a linguistic collation","takes a page that has only delete markers for the last one"],
   "CORE-119": ["writes through a temporary key that ends in .temp, as a resource may","deletes every key that starts with the key of the resource","removes a key when the last key in the folder of the same name is deleted"],
   "CORE-120": ["takes its lock again after a reconnect, without loading what changed","reconnects and goes on writing after its lock ended with its connection"],
