@@ -29,7 +29,8 @@ export interface KubeApiOptions {
   readonly requireNamespaces?: boolean;
   /**
    * Lets a new object keep the uid in its manifest unless another object has it, so that owner
-   * references survive a partial restore. A cluster never does. Default: false.
+   * references survive a partial restore. It then keeps its status and generation too. A cluster
+   * never does. Default: false.
    */
   readonly keepUids?: boolean;
   /**

@@ -63,9 +63,11 @@ export function toStored(
   const before = current?.stored;
   const content = contentOf(kind, desired, current);
   const isStatusWrite = writesStatus(request);
-  // A kubelet registers its Node together with the status.
-  const setsStatus =
-    isStatusWrite || !kind.hasStatus || (before === undefined && isBuiltIn(kind, "Node"));
+  // A kubelet registers its Node together with the status. Without its status, a finished Job that
+  // comes back would run again.
+  const bringsStatus =
+    before === undefined && (isBuiltIn(kind, "Node") || request.isRestored === true);
+  const setsStatus = isStatusWrite || !kind.hasStatus || bringsStatus;
   const object: JsonObject = {
     apiVersion: apiVersionOf(kind),
     kind: kind.kind,
@@ -77,7 +79,13 @@ export function toStored(
     kind.custom === undefined
       ? toStoredVersion(kind, object, before)
       : toStorageVersion(kind, object);
-  return withMetadata(stored, { generation: generationOf(request, stored, current) });
+  const generation = generationOf(request, stored, current);
+  if (generation === undefined || request.isRestored !== true)
+    return withMetadata(stored, { generation });
+  // Controllers compare it with the `observedGeneration` of the status that has come back.
+  return withMetadata(stored, {
+    generation: Math.max(generation, numberAt(desired, "metadata", "generation")),
+  });
 }
 
 /**

@@ -23,6 +23,8 @@ export interface WriteRequest extends ObjectKey {
   readonly repairs?: boolean;
   /** The uid in the client's manifest. */
   readonly sentUid?: string | undefined;
+  /** Whether a new object has kept {@link sentUid}, and so is an old one that comes back. */
+  readonly isRestored?: boolean;
   /** Metadata that only the server may set, such as `deletionTimestamp`. */
   readonly serverMetadata?: JsonObject;
   /**
