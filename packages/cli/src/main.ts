@@ -1,6 +1,5 @@
 /** Parses the command line and runs a command. `bin.ts` connects it to the process. */
 
-import { parseArgs } from "node:util";
 import { BackendError } from "@engenho/sdk";
 import {
   type Command,
@@ -22,7 +21,9 @@ import { runSuite } from "./commands/run-suite.ts";
 import { serve } from "./commands/serve.ts";
 import { copy, restore, snapshot } from "./commands/snapshots.ts";
 import { watch } from "./commands/watch.ts";
+import { parseOptions } from "./parse-options.ts";
 import { addressHelp, backendOption, pluginsOf } from "./stores/plugins.ts";
+import { indented, linesOf } from "./terminal/explanation.ts";
 import { withoutSecrets } from "./terminal/secrets.ts";
 import { alignedRows } from "./terminal/table-text.ts";
 import { visible } from "./terminal/visible.ts";
@@ -62,7 +63,10 @@ export async function main(args: readonly string[], output: Terminal): Promise<E
   const command = commands.find((one) => one.name === name);
   try {
     if (name === "--help" || name === "-h" || name === "help") {
-      const { values, positionals } = parse(rest, { backend: backendOption, help: helpOption });
+      const { values, positionals } = parseOptions(rest, {
+        backend: backendOption,
+        help: helpOption,
+      });
       if (positionals[0] !== undefined) return await main([positionals[0], "--help"], output);
       terminal.print(await overview(withBackends(terminal, values)));
       return 0;
@@ -77,7 +81,7 @@ export async function main(args: readonly string[], output: Terminal): Promise<E
       return 0;
     }
     const options = { ...command.options, backend: backendOption, help: helpOption };
-    const parsed = parse(rest, options);
+    const parsed = parseOptions(rest, options);
     if (parsed.values["help"] === true) {
       terminal.print(helpOf({ ...command, options }));
       return 0;
@@ -96,7 +100,8 @@ export async function main(args: readonly string[], output: Terminal): Promise<E
       return 2;
     }
     const message = BackendError.is(error) ? error.reason : (error as Error).message;
-    terminal.log(`${start}: ${visible(message)}`);
+    for (const line of indented(linesOf(`${start}: ${message}`, error)))
+      terminal.log(visible(line));
     return error instanceof Findings ? 3 : 1;
   }
 }
@@ -117,17 +122,6 @@ function withBackends(terminal: Terminal, options: Options): Terminal {
     throw new UsageError(BackendError.from(cause).reason, { cause });
   }
   return extended;
-}
-
-function parse(
-  args: readonly string[],
-  options: Command["options"],
-): ReturnType<typeof parseArgs<{ options: Command["options"]; allowPositionals: true }>> {
-  try {
-    return parseArgs({ args: [...args], options, allowPositionals: true });
-  } catch (error) {
-    throw new UsageError((error as Error).message.split(". ")[0], { cause: error });
-  }
 }
 
 async function overview(terminal: Terminal): Promise<string> {

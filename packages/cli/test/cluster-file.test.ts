@@ -91,7 +91,7 @@ test("new routes move resources only when the file says so", async () => {
   const file = await filled(await fileWith("cluster.yaml", plain), configMap("settings"));
   const text = routed("{ kinds: ConfigMap, store: ./other }", "{ kinds: Pod, store: ./other/ }");
   await writeFile(file, text);
-  expect((await engenho("serve", file)).stderr).toMatch(/cluster.yaml:5: .*settings/);
+  expect((await engenho("serve", file)).stderr).toMatch(/cluster.yaml:5: .*settings/s);
   await writeFile(file, `${text}      misplaced: move\n`);
   expect((await engenho("serve", file)).status).toBe(0);
   expect(await names("cm", join(dirname(file), "other"))).toBe("configmap/settings");

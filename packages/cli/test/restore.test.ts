@@ -4,7 +4,7 @@ import { spawnSync } from "node:child_process";
 import { readdir, readFile, stat, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { BackendError, createInMemoryBackend, decodeSnapshot } from "@engenho/sdk";
-import { withSkippedKinds } from "@engenho/sdk/internal";
+import { encodeSnapshotFile } from "@engenho/sdk/internal";
 import { expect, test } from "vitest";
 import { openStore } from "../src/index.ts";
 import { runRestore } from "../src/restore/run-restore.ts";
@@ -102,7 +102,7 @@ test("--dry-run creates no directory, also for the parts of a mix", async () => 
 test("restore --replace keeps the kinds that a snapshot has recorded as skipped", async () => {
   await using source = await openStore(await storeWith(configMap("new") + configMap("newer")));
   const plain = await source.snapshot();
-  const recorded = withSkippedKinds(plain, ["CustomResourceDefinition", "Role"]);
+  const recorded = encodeSnapshotFile(plain, ["CustomResourceDefinition", "Role"]);
   expect(decodeSnapshot(recorded)).toEqual(decodeSnapshot(plain));
   const to = await storeWith(configMap("old") + definition("Widget"));
   const kept = "CustomResourceDefinition widgets.example.com: its kind could not be read";

@@ -5,6 +5,7 @@
 
 export { assemble, type Assembly } from "./mix/assemble.ts";
 export {
+  describeMisplaced,
   findMisplaced,
   type Misplaced,
   misplacedError,

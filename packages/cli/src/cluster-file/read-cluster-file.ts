@@ -25,6 +25,7 @@ import {
 import { otherKindsOf } from "../stores/other-kinds.ts";
 import { pluginsOf, type PluginSources } from "../stores/plugins.ts";
 import { readFiles, type ReadManifest } from "../files/read-files.ts";
+import { skippedManifests } from "../files/skipped-manifests.ts";
 import { at, readText } from "../files/read-input.ts";
 import { Setting } from "./setting.ts";
 import { StoreTable } from "./store-table.ts";
@@ -138,7 +139,16 @@ export async function readOneFace(address: string, sources: PluginSources): Prom
 }
 
 /** Reads the files in a face's `manifests` setting. */
-export async function readFaceManifests(plan: FacePlan): Promise<readonly ReadManifest[]> {
+export async function readFaceManifests(
+  plan: FacePlan,
+  onSkipped: (line: string) => void,
+): Promise<readonly ReadManifest[]> {
+  const advice = {
+    subdirectories: "list them under manifests to read them",
+    path: "list it under manifests to read it",
+  };
+  const values = plan.manifests.map(({ value }) => value);
+  for (const line of await skippedManifests(values, {}, advice)) onSkipped(line);
   const files = plan.manifests.map(({ place, value }) => at(place, () => readFiles([value])));
   return (await Promise.all(files)).flat();
 }

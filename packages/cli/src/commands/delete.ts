@@ -18,7 +18,7 @@ import {
 import { fileOptions, readFileOptions } from "../files/file-options.ts";
 import { manifestsFor } from "../units/found-units.ts";
 import { groupOf } from "../kinds/definitions.ts";
-import { isContainer, nameOf } from "../kinds/kind.ts";
+import { isContainer, type Kind, nameOf } from "../kinds/kind.ts";
 import { withProgress } from "../terminal/progress.ts";
 import { type Selected, selectObjects } from "../kinds/select-objects.ts";
 import type { RowMetadata } from "../terminal/table-text.ts";
@@ -43,16 +43,19 @@ export const remove: Command = {
     const kinds = await client.kinds();
     checkNamespace(manifests, namespace, kinds);
 
-    const targets = hasNames ? [...selectObjects(values, options, kinds)] : [];
+    const targets = hasNames ? [...(await selectObjects(values, options, client, kinds))] : [];
     const nameless = targets.find(({ query }) => query.name === undefined);
     if (nameless !== undefined)
       throw new UsageError(`name the ${nameless.kind.names[0]} to delete`);
     const total = targets.length + manifests.length;
+    let undefinedKinds: readonly Kind[] | undefined;
     for (const manifest of manifests) {
       // The version does not matter for a delete. The group does: two groups can have a kind of the
       // same name.
       const group = groupOf(manifest.apiVersion);
-      const kind = kinds.find((one) => one.kind === manifest.kind && one.group === group);
+      const fits = (one: Kind): boolean => one.kind === manifest.kind && one.group === group;
+      const kind =
+        kinds.find(fits) ?? (undefinedKinds ??= await client.undefinedKinds(kinds)).find(fits);
       if (kind === undefined)
         terminal.log(visible(`${manifest.place}: ${describeUnknownKind(manifest, kinds)}`));
       else targets.push({ kind, query: { namespace, ...manifest.ref } });

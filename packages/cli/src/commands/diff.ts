@@ -10,7 +10,7 @@ import { openReader } from "../stores/open-reader.ts";
 import { warnOfDrift } from "../stores/open-store.ts";
 import { snapshotOf } from "../stores/store-reader.ts";
 import { withProgress } from "../terminal/progress.ts";
-import { at, readInput } from "../files/read-input.ts";
+import { hashProblem, intactEntries, readSnapshotFile } from "../restore/read-snapshot-file.ts";
 import { counted } from "../terminal/table-text.ts";
 import { visible } from "../terminal/visible.ts";
 
@@ -42,8 +42,13 @@ export const diff: Command = {
 };
 
 async function entriesOf(address: string, terminal: Terminal): Promise<readonly SnapshotEntry[]> {
-  if (address === "-" || (!isClusterFile(address) && isFile(address)))
-    return at(address, async () => decodeSnapshot(await readInput(address)));
+  if (address === "-" || (!isClusterFile(address) && isFile(address))) {
+    const { entries, hash } = await readSnapshotFile(address);
+    if (hash !== "differs") return entries;
+    // A comparison is how a user finds the damage, so the file is not refused.
+    terminal.log(visible(`warning: ${hashProblem(address)}`));
+    return intactEntries(entries, terminal);
+  }
   await using store = await openReader(terminal, address);
   warnOfDrift(terminal, store);
   return decodeSnapshot(

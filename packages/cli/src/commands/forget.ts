@@ -8,10 +8,11 @@ import { Coordinator } from "../mix/coordinator.ts";
 import { readRecords } from "../mix/part.ts";
 import { Parts } from "../mix/parts.ts";
 import { layoutsOf } from "../mix/record.ts";
-import { describeProblems, lossOf } from "../mix/refusals.ts";
+import { explainProblems, lossOf } from "../mix/refusals.ts";
 import type { Decision } from "../mix/rules/decide.ts";
 import { argumentFor, findProblems, type Problem } from "../mix/rules/problems.ts";
 import { withLockAdvice } from "../stores/open-reader.ts";
+import { indented } from "../terminal/explanation.ts";
 import { visible } from "../terminal/visible.ts";
 
 export const forget: Command = {
@@ -43,7 +44,7 @@ export const forget: Command = {
         // A second attempt may find that the first has already solved some problems.
         check: (first) => void (accepted ??= args.flatMap((one) => problemsNamed(one, first))),
       });
-      if (decision.answer === "refuse") report(describeRest(parts, decision, args));
+      if (decision.answer === "refuse") describeRest(parts, decision, args).forEach(report);
       else
         for (const one of accepted ?? [])
           report(`forgot ${argumentFor(one)}: this ${lossOf(one, decision)}`);
@@ -82,8 +83,13 @@ function problemsNamed(argument: string, decision: Decision): readonly Problem[]
   throw new BackendError("not_found", `${mistake}: ${fix}`);
 }
 
-function describeRest(parts: Parts, decision: Decision, args: readonly string[]): string {
+function describeRest(
+  parts: Parts,
+  decision: Decision,
+  args: readonly string[],
+): readonly string[] {
   const hasCommand = decision.problems.some((one) => argumentFor(one) !== undefined);
-  const again = hasCommand ? "" : ", then repeat this command";
-  return `noted ${args.join(" ")}, but the mix is still refused: ${describeProblems(parts, decision)}${again}`;
+  const verdict = `noted ${args.join(" ")}, but the mix is still refused`;
+  const again = hasCommand ? [] : ["then repeat this command"];
+  return indented([...explainProblems(verdict, parts, decision), ...again]);
 }

@@ -188,7 +188,7 @@ async function faceService(plan: FacePlan, terminal: Terminal): Promise<Service>
   const listenAsEtcd = etcd && (await at(etcd.place, () => prepareEtcdFace(etcd.value, "")));
   const faceOptions =
     listener && (await at(listener.place, () => checkedFaceOptions(listener.value, "")));
-  const manifests = await readFaceManifests(plan);
+  const manifests = await readFaceManifests(plan, (line) => terminal.log(visible(line)));
   return {
     name,
     manifests,

@@ -2,6 +2,7 @@
 
 import { type Command, listOption, type Options, type Terminal } from "../command.ts";
 import { readFiles, type ReadManifest } from "./read-files.ts";
+import { skippedManifests } from "./skipped-manifests.ts";
 import { visible } from "../terminal/visible.ts";
 
 export const fileOptions: Command["options"] = {
@@ -15,13 +16,13 @@ export const fileOptions: Command["options"] = {
   recursive: { type: "boolean", short: "R", help: "also read the subdirectories of -f" },
 };
 
-export function readFileOptions(
+export async function readFileOptions(
   options: Options,
   terminal: Terminal,
 ): Promise<readonly ReadManifest[]> {
-  return readFiles(listOption(options, "filename"), {
-    recursive: options["recursive"] === true,
-    onSkipped: (directory) =>
-      terminal.log(visible(`skipping the subdirectories of ${directory}: add -R to read them`)),
-  });
+  const values = listOption(options, "filename");
+  const depth = { recursive: options["recursive"] === true };
+  const advice = { subdirectories: "add -R to read them", path: "name it with -f to read it" };
+  for (const line of await skippedManifests(values, depth, advice)) terminal.log(visible(line));
+  return readFiles(values, depth);
 }

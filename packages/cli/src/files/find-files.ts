@@ -1,7 +1,7 @@
 /** Expands the values of `-f` into file names, as kubectl does. */
 
-import { globSync, readdirSync, statSync } from "node:fs";
-import { join } from "node:path";
+import { globSync, readdirSync, realpathSync, statSync } from "node:fs";
+import { join, relative, sep } from "node:path";
 import { BackendError } from "@engenho/sdk";
 import { isAliasOrMask, isDropInDirectory, isUnitFile } from "../units/unit-file.ts";
 
@@ -10,7 +10,7 @@ const manifestExtension = /\.(?:ya?ml|json|nomad|nomad\.hcl)$/;
 /**
  * A directory such as `multi-user.target.wants` only has links to unit files that are elsewhere.
  */
-const linkDirectory = /\.[a-z]+\.(?:wants|requires|upholds)$/;
+export const linkDirectory: RegExp = /\.[a-z]+\.(?:wants|requires|upholds)$/;
 
 /** Every directory store has this file. It is not a manifest. */
 export const storeMarker = "_meta.json";
@@ -18,10 +18,6 @@ export const storeMarker = "_meta.json";
 export interface FindOptions {
   /** Whether to descend into subdirectories. Default: false. */
   readonly recursive?: boolean;
-  /**
-   * Called with each directory argument that has manifests in subdirectories that were not read.
-   */
-  readonly onSkipped?: (directory: string) => void;
 }
 
 export interface FoundFile {
@@ -39,14 +35,17 @@ export function findFiles(
   values: readonly string[],
   options: FindOptions = {},
 ): readonly FoundFile[] {
-  return values
-    .flatMap(splitList)
-    .flatMap(expandPattern)
-    .flatMap((path): readonly FoundFile[] =>
-      isDirectory(path)
-        ? directoryFiles(path, options).map((file) => ({ file, isNamed: false }))
-        : [{ file: path, isNamed: true }],
-    );
+  const depth = options.recursive === true ? Infinity : 0;
+  return expandValues(values).flatMap((path): readonly FoundFile[] =>
+    isDirectory(path)
+      ? [...walkManifestFiles(path, depth)].map((file) => ({ file, isNamed: false }))
+      : [{ file: path, isNamed: true }],
+  );
+}
+
+/** Returns the files and directories that the values name. */
+export function expandValues(values: readonly string[]): readonly string[] {
+  return values.flatMap(splitList).flatMap(expandPattern);
 }
 
 /**
@@ -60,8 +59,7 @@ export function* walkManifestFiles(directory: string, depth: number): Generator<
     .sort((a, b) => (a.name < b.name ? -1 : 1));
   for (const entry of entries) {
     const path = join(directory, entry.name);
-    // Symbolic links to directories are not followed, because they can form a loop.
-    if (entry.isDirectory()) {
+    if (entry.isDirectory() || (entry.isSymbolicLink() && isVolumeLink(directory, entry.name))) {
       if (depth > 0 && !linkDirectory.test(entry.name)) yield* walkManifestFiles(path, depth - 1);
       else if (isDropInDirectory(entry.name))
         yield* [...walkManifestFiles(path, 0)].filter(isUnitFile);
@@ -71,7 +69,19 @@ export function* walkManifestFiles(directory: string, depth: number): Generator<
   }
 }
 
-function isManifestFile(path: string): boolean {
+/**
+ * A ConfigMap volume keeps its directories in a hidden one, and has links such as `apps` to
+ * `..data/apps`. Other links to directories are not followed, because they may lead anywhere. This
+ * one leads strictly downwards, so it forms no loop.
+ */
+export function isVolumeLink(directory: string, name: string): boolean {
+  const path = join(directory, name);
+  if (!isDirectory(path)) return false;
+  const [first = "", ...rest] = relative(realpathSync(directory), realpathSync(path)).split(sep);
+  return /^\.\../.test(first) && rest.join(sep) === name;
+}
+
+export function isManifestFile(path: string): boolean {
   return manifestExtension.test(path) || (isUnitFile(path) && !isAliasOrMask(path));
 }
 
@@ -103,24 +113,4 @@ function expandPattern(value: string): readonly string[] {
   const matches = globSync(value).sort();
   if (matches.length === 0) throw new BackendError("not_found", `no file matches ${value}`);
   return matches;
-}
-
-function directoryFiles(
-  directory: string,
-  { recursive = false, onSkipped }: FindOptions,
-): readonly string[] {
-  const files = [...walkManifestFiles(directory, recursive ? Infinity : 0)];
-  if (!recursive && onSkipped !== undefined && hasNestedManifests(directory, files))
-    onSkipped(directory);
-  return files;
-}
-
-function hasNestedManifests(directory: string, topLevel: readonly string[]): boolean {
-  const seen = new Set(topLevel);
-  try {
-    for (const file of walkManifestFiles(directory, 2)) if (!seen.has(file)) return true;
-  } catch {
-    // This only decides on a hint. An unreadable subdirectory must not fail the command.
-  }
-  return false;
 }

@@ -13,13 +13,17 @@ export async function selectForReading(
 ): Promise<readonly Selected[]> {
   const onDamaged = (reason: string): void => terminal.log(visible(`warning: ${reason}`));
   const kinds = await client.kinds();
-  try {
-    const selected = selectObjects(values, options, kinds);
-    return selected.map(({ kind, query }) => ({ kind, query: { ...query, onDamaged } }));
-  } catch (error) {
-    // A kind is unknown if its definition is damaged.
+  // A kind is unknown if its definition is damaged.
+  const warnOfDefinitions = async (): Promise<void> => {
     const definitions = kinds.find(({ kind }) => kind === "CustomResourceDefinition");
     await definitions?.table({ onDamaged }).catch(() => undefined);
+  };
+  try {
+    const selected = await selectObjects(values, options, client, kinds);
+    if (selected.some(({ kind }) => kind.isUndefined)) await warnOfDefinitions();
+    return selected.map(({ kind, query }) => ({ kind, query: { ...query, onDamaged } }));
+  } catch (error) {
+    await warnOfDefinitions();
     throw error;
   }
 }

@@ -11,7 +11,7 @@ import { type Observation, observe } from "./observe.ts";
 import { Originals } from "./originals.ts";
 import { areUnchanged, type Part, readRecords, seenNow } from "./part.ts";
 import type { Parts } from "./parts.ts";
-import { describeProblems, refuse } from "./refusals.ts";
+import { describeProblems, refuse, refuseProblems } from "./refusals.ts";
 import { compare } from "./rules/compare.ts";
 import { decide, type Decision } from "./rules/decide.ts";
 import type { Intent } from "./rules/facts.ts";
@@ -172,7 +172,7 @@ export class Coordinator {
     const isOnlyMisplaced = decision.problems.every(
       ({ code }) => code === "misplaced" || code === "unmoved",
     );
-    if (isRefused && !isOnlyMisplaced) refuse(describeProblems(this.#parts, decision));
+    if (isRefused && !isOnlyMisplaced) refuseProblems(this.#parts, decision);
     await request.check?.(decision);
     const isRestore = request.action === "restore";
     if (survey) await checkMove(this.#parts, decision, survey, { ...this.#purpose, isRestore });

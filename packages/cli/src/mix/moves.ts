@@ -2,6 +2,7 @@
 
 import {
   checkMoves,
+  describeMisplaced,
   type Misplaced,
   misplacedError,
   type Survey,
@@ -47,8 +48,10 @@ export async function checkMove(
   { manifests = [], onPreview, isRestore }: OpenPurpose & { readonly isRestore: boolean },
 ): Promise<void> {
   const assembly = parts.assemble();
-  const matchOf = ({ name }: StoreBackend): Match | undefined =>
-    matches.find(({ store }) => store?.address === name);
+  const matchOf = (part: StoreBackend): Match | undefined => {
+    const index = parts.all.findIndex(({ store }) => store === part);
+    return matches.find(({ store }) => store?.index === index);
+  };
   const isRefilled = (store: StoreBackend): boolean => isRestore && !!matchOf(store)?.fault;
   const misplaced = survey.misplaced.filter(({ from }) => !isRefilled(from));
   if (misplaced.length > 0) {
@@ -71,10 +74,14 @@ export async function checkMove(
   if (problems.some(({ code }) => code === "misplaced")) {
     const unasked = misplaced.filter(({ from }) => !assembly.retired.includes(from));
     const advice = 'preview the move with engenho doctor, and set misplaced: "move" to run it';
-    throw misplacedError(unasked, advice);
+    refuseMisplaced(unasked, advice);
   }
   if (problems.some(({ code }) => code === "unmoved") && misplaced.length > 0)
-    throw misplacedError(misplaced, "this command moves nothing: run engenho serve first");
+    refuseMisplaced(misplaced, "this command moves nothing: run engenho serve first");
+}
+
+function refuseMisplaced(misplaced: readonly Misplaced[], advice: string): never {
+  refuse(misplacedError(misplaced, advice).reason, [...describeMisplaced(misplaced), advice]);
 }
 
 export function refuseMoveToMemory({ all }: Parts, misplaced: readonly Misplaced[]): void {

@@ -29,6 +29,11 @@ export async function openMix(
       : prepareRestore(parts, coordinator, restore, isReader),
   );
   for (const line of warningsAtStart(parts, decision, purpose)) report?.(line);
+  const { onDamage = (line: string): void => report?.(`warning: ${line}`) } = purpose;
+  for (const { address } of parts.all.filter((part) => part.hasDamagedRecord))
+    onDamage(
+      `the mix record in ${address} is damaged, so an old copy of that part would go unnoticed: the next engenho apply or serve repairs it`,
+    );
   if (coordinator.hasRecordedRoutes) await parts.closeRetired();
   const store =
     restore === undefined

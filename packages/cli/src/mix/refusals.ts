@@ -1,6 +1,7 @@
 /** Says why a mix is refused, how to undo the mistake, and what going on would lose. */
 
 import { BackendError, formatReference, redactAddress, type ResourceRef } from "@engenho/sdk";
+import { Explanation, type Lines } from "../terminal/explanation.ts";
 import { shellWord } from "../terminal/shell-word.ts";
 import type { Parts } from "./parts.ts";
 import type { Match, Member } from "./rules/compare.ts";
@@ -10,12 +11,56 @@ import { argumentFor, findProblems, type Problem } from "./rules/problems.ts";
 
 const maxListed = 10;
 
-export function refuse(reason: string): never {
-  throw new BackendError("conflict", reason, { verb: "open" });
+/** Each problem in a few words, for the first line of a refusal. */
+const titles: Readonly<Record<Problem["code"], string>> = {
+  missing: "a part is missing",
+  old: "a part is an old copy",
+  copy: "a copy stands in for a part",
+  taken: "a store belongs to another mix",
+  twin: "the file names one part twice",
+  former: "a store is no longer a part",
+  unknown: "a store is not known as a part",
+  stale: "a store holds leftovers",
+  shared: "another file uses a part",
+  outdated: "the routes are outdated",
+  rerouted: "the mix has changed",
+  restoring: "a restore is unfinished",
+  misplaced: "resources would have to move",
+  unmoved: "a move is due",
+};
+
+/** @param lines How a terminal shows the reason. */
+export function refuse(reason: string, lines?: Lines): never {
+  const cause = lines && { cause: new Explanation(reason, lines) };
+  throw new BackendError("conflict", reason, { verb: "open", ...cause });
+}
+
+export function refuseProblems(parts: Parts, decision: Decision): never {
+  refuse(describeProblems(parts, decision), explainProblems("the mix is refused", parts, decision));
 }
 
 /** One line with every problem of the decision, and one `forget` that accepts them all. */
 export function describeProblems(parts: Parts, decision: Decision): string {
+  const { clauses, losses } = refusalOf(parts, decision);
+  return `${clauses.join("; ")} ${losses.join(", and ")}`.trimEnd();
+}
+
+/** The same for a terminal: what is wrong, and then a line for each problem and each loss. */
+export function explainProblems(verdict: string, parts: Parts, decision: Decision): Lines {
+  const { clauses, losses } = refusalOf(parts, decision);
+  const wrong = new Set(decision.problems.map(({ code }) => titles[code]));
+  return [
+    `${verdict}: ${[...wrong].join(", and ")}`,
+    ...clauses,
+    ...losses.map((loss) => `  ${loss}`),
+  ];
+}
+
+/** The losses complete the last clause. */
+function refusalOf(
+  parts: Parts,
+  decision: Decision,
+): { readonly clauses: readonly string[]; readonly losses: readonly string[] } {
   const { problems } = decision;
   const clauses = problems.flatMap((one) => describe(parts, decision, one) ?? []);
   const isLoss = problems.some(({ code }) => ["missing", "old", "restoring"].includes(code));
@@ -25,12 +70,9 @@ export function describeProblems(parts: Parts, decision: Decision): string {
   }
   const actions = problems.flatMap((one) => preparationFor(one) ?? []);
   const accepted = problems.flatMap((one) => argumentFor(one) ?? []);
-  if (accepted.length > 0) {
-    const losses = problems.flatMap((one) => lossOf(one, decision) ?? []).join(", and ");
-    actions.push(`run ${forgetCommand(parts, accepted)}, which ${losses}`);
-  }
+  if (accepted.length > 0) actions.push(`run ${forgetCommand(parts, accepted)}, which`);
   if (actions.length > 0) clauses.push(`to go on anyway, ${actions.join(", then ")}`);
-  return clauses.join("; ");
+  return { clauses, losses: problems.flatMap((one) => lossOf(one, decision) ?? []) };
 }
 
 export function forgetCommand({ face }: Parts, args: readonly string[]): string {

@@ -5,6 +5,7 @@ import type { Terminal } from "../command.ts";
 import { type Difference, differences, summaryOf } from "../stores/differences.ts";
 import { visible } from "../terminal/visible.ts";
 import { planRestore, type RestoreSource } from "./plan-restore.ts";
+import { warnOfDamagedManifests } from "./read-snapshot-file.ts";
 
 const actions: Readonly<Record<Difference["type"], string>> = {
   added: "create",
@@ -32,6 +33,7 @@ export async function previewRestore(
   const snapshot = encodeSnapshot([...source.entries, ...carriedOver]);
   for (const warning of (await store.validateRestore?.(snapshot)) ?? [])
     terminal.log(visible(`warning: ${warning}`));
+  warnOfDamagedManifests(source.entries, terminal);
   const count = (type: Difference["type"]): number =>
     changes.filter((change) => change.type === type).length;
   terminal.log(

@@ -29,7 +29,7 @@ export async function findPlainManifest(directory: string): Promise<string | und
       // A unit next to a store is more likely the one that runs `engenho serve`.
       if (isUnitFile(file)) continue;
       if (++count > maxFiles) break;
-      if (await hasManifests(file)) return file;
+      if (await containsManifests(file)) return file;
     }
   } catch {
     // An unreadable subdirectory, such as lost+found, is no reason to refuse the store.
@@ -37,7 +37,7 @@ export async function findPlainManifest(directory: string): Promise<string | und
   return undefined;
 }
 
-async function hasManifests(file: string): Promise<boolean> {
+export async function containsManifests(file: string): Promise<boolean> {
   try {
     if (!isFile(file) || statSync(file).size > maxFileBytes) return false;
     return parseFile(file, await readText(file)).length > 0;

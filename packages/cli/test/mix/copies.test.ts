@@ -99,7 +99,7 @@ test("an old copy cannot bring back what has moved out of it", async () => {
   await rm(site.path("rest"), { recursive: true });
   await rename(site.path("old"), site.path("rest"));
   await engenho("forget", site.file, "./rest");
-  expect(await site.refusal()).toMatch(/ConfigMap default\/settings.*delete them in \.\/rest/);
+  expect(await site.refusal()).toMatch(/ConfigMap default\/settings.*delete them in \.\/rest/s);
   await engenho("delete", "cm", "settings", "-s", site.path("rest"));
   expect(await engenho("forget", site.file, "./rest")).toMatchObject(succeeded);
   expect(await site.shown()).toBe("secret/login");

@@ -23,7 +23,7 @@ test("an unmounted part stops every command, until it is back", async () => {
     ["copy", site.file, site.path("mirror"), "--replace"],
     ["restore", site.file, site.path("saved")],
   ])
-    expect(await site.refusal(...command)).toMatch(/\.\/secrets is missing.*--replace.*forget/);
+    expect(await site.refusal(...command)).toMatch(/\.\/secrets is missing.*--replace.*forget/s);
   await rename(site.path("away"), site.path("secrets"));
   expect(await site.shown()).toBe(both);
 });

@@ -134,3 +134,58 @@ test("a copy whose original has masked URL parameters gets a warning", async () 
   const { stderr } = await run("apply", "-f", join(root, "objects.yaml"), "-s", file);
   expect(stderr).toMatch(/warning: .*keyspace/);
 });
+
+test("the backup of a part stays current when a write unmasks the keys of 0.2.0", async () => {
+  const part = "db://host?keyPrefix=shop";
+  const { root, run, file, get, records, recorded } = await mixOf(part, "./rest");
+  editRecords(records(), "=shop", "=***");
+  await run("snapshot", part, join(root, "backup"));
+  await run("apply", "-f", join(root, "objects.yaml"), "-s", file);
+  expect(recorded()).toContain("=shop");
+  rmSync(join(root, "shop"), { recursive: true });
+  await run("restore", part, join(root, "backup"));
+  expect(await get()).toEqual({ status: 0, stdout: both, stderr: "" });
+});
+
+describe("parts with one masked address", () => {
+  const [a, b, c] = ["a", "b", "c"].map((name) => `db://host?keyPrefix=${name}`) as [
+    string,
+    string,
+    string,
+  ];
+  const routeTo = (file: string, secrets: string, roles: string): void => {
+    const routes = [
+      { kinds: ["Secret"], store: secrets },
+      { kinds: ["Role"], store: roles },
+    ];
+    const store = { routes, otherwise: b, misplaced: "move" };
+    writeFileSync(
+      file,
+      JSON.stringify({ faces: [{ name: "a", protocol: "kubernetes", port: 0, store }] }),
+    );
+  };
+
+  test("do not take another program's store", async () => {
+    const { root, run, file } = await mixOf(a, b);
+    writeFileSync(join(root, "theirs.yaml"), configMap("theirs"));
+    await run("apply", "-f", join(root, "theirs.yaml"), "-s", c);
+    routeTo(file, a, c);
+    expect((await run("serve", file)).stderr).toContain("may be another store");
+    expect((await run("get", "cm", "-o", "name", "-s", c)).stdout).toBe("configmap/theirs");
+  });
+
+  test("record a swap as a change of routes, which stops servers", async () => {
+    const { run, file, get, recorded } = await mixOf(a, b);
+    const routesAfter = async (secrets: string, roles: string): Promise<readonly string[]> => {
+      routeTo(file, secrets, roles);
+      expect(await run("serve", file)).toMatchObject({ status: 0 });
+      const [, routes = ""] =
+        /"routes":(.*?),"writer"/s.exec(recorded().replaceAll(/\s/g, "")) ?? [];
+      return (JSON.parse(routes) as { part: string }[]).map(({ part }) => part);
+    };
+    const [first, second, rest] = await routesAfter(a, c);
+    expect(new Set([first, second, rest]).size).toBe(3);
+    expect(await routesAfter(c, a)).toEqual([second, first, rest]);
+    expect((await get()).stdout).toBe(both);
+  });
+});

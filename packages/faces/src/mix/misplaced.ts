@@ -74,7 +74,7 @@ export async function findMisplaced(
     }
   }
   if (hidden.length === 0) return { misplaced, held, unreadable };
-  const reason = `the parts contain resources that the mix cannot hold, and a restore would delete them; add a route for them: ${list(hidden)}`;
+  const reason = `the parts contain resources that the mix cannot hold, and a restore would delete them; add a route for them: ${shortened(hidden).join(", ")}`;
   throw new BackendError("conflict", reason, { verb: "open" });
 }
 
@@ -92,17 +92,22 @@ export function misplacedError(
   misplaced: readonly Misplaced[],
   advice: string = 'set misplaced: "move" to move them',
 ): BackendError {
-  const named = list(
-    misplaced.map(({ ref, from, full, to }) => {
-      const place = full.namespace === ref.namespace ? "" : `${formatReference(full)} in `;
-      return `${formatReference(ref)} is in ${from.name}, not ${place}${to.name}`;
-    }),
-  );
-  const reason = `the routes do not match where resources are stored: ${named}; ${advice}`;
-  return new BackendError("conflict", reason, { verb: "open" });
+  const [problem, ...named] = describeMisplaced(misplaced);
+  return new BackendError("conflict", `${problem}: ${named.join(", ")}; ${advice}`, {
+    verb: "open",
+  });
 }
 
-function list(items: readonly string[]): string {
-  const more = items.length > maxListed ? `, and ${items.length - maxListed} more` : "";
-  return `${items.slice(0, maxListed).join(", ")}${more}`;
+/** Says what is wrong, and then where the first resources are. */
+export function describeMisplaced(misplaced: readonly Misplaced[]): readonly [string, ...string[]] {
+  const named = misplaced.map(({ ref, from, full, to }) => {
+    const place = full.namespace === ref.namespace ? "" : `${formatReference(full)} in `;
+    return `${formatReference(ref)} is in ${from.name}, not ${place}${to.name}`;
+  });
+  return ["the routes do not match where resources are stored", ...shortened(named)];
+}
+
+function shortened(items: readonly string[]): readonly string[] {
+  const more = items.length > maxListed ? [`and ${items.length - maxListed} more`] : [];
+  return [...items.slice(0, maxListed), ...more];
 }

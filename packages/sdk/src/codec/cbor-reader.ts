@@ -72,6 +72,13 @@ export class CborReader {
     for (let i = 0; this.#hasNext(count, i); i++) visit(i);
   }
 
+  /** Reads only the head of an array, and returns whether an item follows. */
+  enterArray(what: string): boolean {
+    this.#readHead();
+    if (this.#major !== majorType.array) this.fail(`${what} is not an array`);
+    return this.#hasNext(this.#argument, 0);
+  }
+
   /**
    * Consumes `expected[start..end]` if the input continues with exactly those bytes. This gives
    * callers a fast path for the canonical encoding.

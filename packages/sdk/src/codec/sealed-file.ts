@@ -69,6 +69,17 @@ export function unseal(content: SealedContent, sealed: Uint8Array): Uint8Array {
   return payload;
 }
 
+/** What a file's magic line says that it holds, whatever the version. */
+export function sealedContentOf(file: Uint8Array): SealedContent | undefined {
+  const candidates: readonly SealedContent[] = ["backend", "catalog"];
+  return candidates.find((content) => startsWith(file, magicOf(content).subarray(0, -2)));
+}
+
+/** Everything after the header, without any check. */
+export function unverifiedPayload(sealed: Uint8Array): Uint8Array {
+  return sealed.subarray(headerLength);
+}
+
 /** A file that ends partway through the correct magic passes here and is reported as truncated. */
 function checkMagic(content: SealedContent, sealed: Uint8Array): void {
   const magic = magicOf(content);

@@ -5,21 +5,38 @@ import { syntaxProblem } from "../adapters/syntax-problem.ts";
 import { readEnvelopeMember } from "../codec/envelope-member.ts";
 import { decodeEnvelope, type SnapshotEntry } from "../codec/index.ts";
 import { formatReference } from "../reference/index.ts";
+import { isEtcdRecordKind } from "./etcd-record-kinds.ts";
+
+const adapters = createAdapterRegistry();
 
 /** Names the entries that do not parse in their built-in format, or lack an `apiVersion`. */
 export function damagedManifests(
   entries: readonly SnapshotEntry[],
 ): { readonly where: string; readonly reason: string }[] {
-  const adapters = createAdapterRegistry();
   return entries.flatMap(({ ref, envelope }) => {
-    const { format: label = "native", payload } = decodeEnvelope(envelope);
-    // kube-apiserver's protobuf and ciphertext never start with a brace.
-    const ofEtcd = payload[0] === "{".charCodeAt(0) ? "json" : "native";
-    const format = isEtcdValue(envelope) ? ofEtcd : label;
-    const adapter = format === "native" ? undefined : adapters.find(format);
+    const { payload, adapter } = manifestIn(envelope);
     const reason = adapter && problemOf(payload, adapter);
     return reason === undefined ? [] : [{ where: formatReference(ref), reason }];
   });
+}
+
+/** Counts the entries that {@link damagedManifests} cannot check, such as protobuf. */
+export function uncheckedManifests(entries: readonly SnapshotEntry[]): number {
+  return entries.filter(
+    ({ ref, envelope }) =>
+      !isEtcdRecordKind(ref.kind) && manifestIn(envelope).adapter === undefined,
+  ).length;
+}
+
+function manifestIn(envelope: Uint8Array): {
+  readonly payload: Uint8Array;
+  readonly adapter: FormatAdapter | undefined;
+} {
+  const { format: label = "native", payload } = decodeEnvelope(envelope);
+  // kube-apiserver's protobuf and ciphertext never start with a brace.
+  const ofEtcd = payload[0] === "{".charCodeAt(0) ? "json" : "native";
+  const format = isEtcdValue(envelope) ? ofEtcd : label;
+  return { payload, adapter: format === "native" ? undefined : adapters.find(format) };
 }
 
 function problemOf(payload: Uint8Array, adapter: FormatAdapter): string | undefined {

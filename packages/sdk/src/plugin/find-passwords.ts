@@ -30,8 +30,12 @@ interface Span {
   readonly end: number;
 }
 
-/** Returns the value of each parameter that is named as a password, secret, token or key. */
-export function findPasswords(address: string): readonly Span[] {
+/**
+ * Returns the value of each parameter that is named as a password, secret, token or key.
+ *
+ * @param harmless Matches the names that hold no secret, if `=` follows at once.
+ */
+export function findPasswords(address: string, harmless?: RegExp): readonly Span[] {
   if (path.test(address)) return [];
   const spans: Span[] = [];
   const word = /([\w.-]+)(\s*=)?/g;
@@ -39,6 +43,7 @@ export function findPasswords(address: string): readonly Span[] {
     const [, name = "", equals] = match;
     if (equals === undefined || !(spans.length > 0 ? secretName : passwordName).test(name))
       continue;
+    if (equals === "=" && harmless?.test(name) === true) continue;
     const start = word.lastIndex;
     // Neither `valkey=./plugin.ts` nor `s3://bucket/key=shop` has a password.
     const isModule = match.index === 0 && /^\.{0,2}\//.test(address.slice(start));

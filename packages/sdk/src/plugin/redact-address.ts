@@ -30,18 +30,23 @@ interface Split {
  * redactAddress("redis://app:hunter2@host/shop?db=2"); // "redis://***@host/shop?db=2"
  */
 export function redactAddress(address: string): string {
+  return redactExcept(address, undefined);
+}
+
+/** Like {@link redactAddress}, but a parameter whose name matches `harmless` is no secret. */
+export function redactExcept(address: string, harmless: RegExp | undefined): string {
   // Mix records store and compare the result, so a release may mask more, but never less.
-  const parts = withoutPasswords(address)
+  const parts = withoutPasswords(address, harmless)
     .split("&")
-    .map((part, index) => masked(splitParameter(part, index)) ?? part);
+    .map((part, index) => masked(splitParameter(part, index, harmless)) ?? part);
   const withoutParameters = parts.join("&");
   const redacted = masked(splitUserInfo(withoutParameters)) ?? withoutParameters;
   return redacted.replaceAll("***@***", "***");
 }
 
-function withoutPasswords(address: string): string {
+function withoutPasswords(address: string, harmless: RegExp | undefined): string {
   let text = address;
-  for (const { start, end } of findPasswords(address).toReversed()) {
+  for (const { start, end } of findPasswords(address, harmless).toReversed()) {
     // In `//user:my-pass=1@host`, the text before the value is a part of the password too.
     const mask = address.slice(start, end).includes("@") ? "***@***" : "***";
     text = text.slice(0, start) + mask + text.slice(end);
@@ -186,11 +191,12 @@ function splitUserInfo(address: string): Split | undefined {
  * @param index The position of that text. Only the first can start with something other than a
  *   parameter.
  */
-function splitParameter(part: string, index: number): Split | undefined {
+function splitParameter(part: string, index: number, harmless?: RegExp): Split | undefined {
   let start = 0;
   for (const token of part.split(/[?;\s]/)) {
     const name = token.slice(0, Math.max(token.indexOf("="), 0));
-    if ((index > 0 || start > 0) && /^[\w.-]+$/.test(name) && secretName.test(name)) {
+    const isSecret = secretName.test(name) && harmless?.test(name) !== true;
+    if ((index > 0 || start > 0) && /^[\w.-]+$/.test(name) && isSecret) {
       const end = start + name.length + 1;
       return { before: part.slice(0, end), secret: part.slice(end), after: "" };
     }

@@ -1,0 +1,97 @@
+/** Reads a snapshot file, and says what is wrong with it. */
+
+import {
+  BackendError,
+  createAdapterRegistry,
+  decodeEnvelope,
+  decodeSnapshot,
+  encodeSnapshot,
+  type Envelope,
+  formatReference,
+  referenceKey,
+  type SnapshotEntry,
+} from "@engenho/sdk";
+import { damagedManifests, decodeSnapshotFile, type SnapshotFile } from "@engenho/sdk/internal";
+import type { Terminal } from "../command.ts";
+import { at, readInput } from "../files/read-input.ts";
+import { visible } from "../terminal/visible.ts";
+import type { Snapshot } from "./run-restore.ts";
+
+export type ReadSnapshot = Snapshot & Pick<SnapshotFile, "hash">;
+
+/** @throws BackendError if the file's entries cannot be told apart. The hash is only reported. */
+export async function readSnapshotFile(file: string): Promise<ReadSnapshot> {
+  const content = await readInput(file);
+  return at(file, () => {
+    const decoded = decodeSnapshotFile(content);
+    return { ...decoded, entries: decodeSnapshot(decoded.bytes) };
+  });
+}
+
+export function hashProblem(file: string): string {
+  return `${file === "-" ? "standard input" : file} is damaged: it does not match its hash`;
+}
+
+/**
+ * Applies the rules of `restore` to a file's hash.
+ *
+ * @throws BackendError `corrupt` for a damaged file, unless the check is skipped.
+ */
+export function verified(
+  file: string,
+  snapshot: ReadSnapshot,
+  { isDryRun, skipsCheck }: { readonly isDryRun: boolean; readonly skipsCheck: boolean },
+  terminal: Terminal,
+): Snapshot {
+  if (snapshot.hash === "missing" && isDryRun)
+    terminal.log("warning: the snapshot has no hash, so a changed value would go unnoticed");
+  if (snapshot.hash !== "differs") return snapshot;
+  const entries = intactEntries(snapshot.entries, terminal);
+  if (skipsCheck) {
+    terminal.log(visible(`warning: ${hashProblem(file)}, so any value may be wrong`));
+    return { ...snapshot, entries, bytes: encodeSnapshot(entries) };
+  }
+  if (isDryRun) warnOfDamagedManifests(entries, terminal);
+  const fix = "use another backup, or restore this one into a new directory with --skip-hash-check";
+  throw new BackendError("corrupt", `${hashProblem(file)}; ${fix}`);
+}
+
+/** Leaves out the entries of a damaged file for which a store would refuse all of it. */
+export function intactEntries(
+  entries: readonly SnapshotEntry[],
+  terminal: Terminal,
+): readonly SnapshotEntry[] {
+  const adapters = createAdapterRegistry();
+  const envelopes = entries.map(envelopeOf);
+  const byFormat = Map.groupBy(envelopes, (envelope) => envelope?.format);
+  // A format that is not built in may be a plugin's, unless no other entry has it.
+  const isKnown = (format: string | undefined): boolean =>
+    format === undefined ||
+    adapters.find(format) !== undefined ||
+    byFormat.get(format)?.length !== 1;
+  return entries.filter(({ ref }, index) => {
+    const envelope = envelopes[index];
+    if (envelope !== undefined && isKnown(envelope.format)) return true;
+    terminal.log(
+      visible(`warning: the entry of ${formatReference(ref)} cannot be read, and is left out`),
+    );
+    return false;
+  });
+}
+
+export function warnOfDamagedManifests(
+  entries: readonly SnapshotEntry[],
+  terminal: Terminal,
+): void {
+  for (const { where, reason } of damagedManifests(entries))
+    terminal.log(visible(`warning: the manifest of ${where} is damaged (${reason})`));
+}
+
+function envelopeOf(entry: SnapshotEntry): Envelope | undefined {
+  try {
+    const envelope = decodeEnvelope(entry.envelope);
+    return referenceKey(envelope.ref) === referenceKey(entry.ref) ? envelope : undefined;
+  } catch {
+    return undefined;
+  }
+}
