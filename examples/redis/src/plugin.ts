@@ -49,7 +49,7 @@ export const plugin: BackendPlugin = {
   testing: scratchStores,
 };
 
-function optionsOf(address: string, environment: NodeJS.ProcessEnv): RedisBackendOptions {
+export function optionsOf(address: string, environment: NodeJS.ProcessEnv): RedisBackendOptions {
   const { target, parameters } = parseAddress(address, {
     db: parameter.integer,
     user: parameter.text,

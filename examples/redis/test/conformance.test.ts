@@ -1,13 +1,15 @@
 /** Runs `conformance redis://…` on a real server, as a user of the plugin would. */
 
 import { execFile } from "node:child_process";
+import { once } from "node:events";
 import { cp, mkdtemp, readFile, rm, symlink, writeFile } from "node:fs/promises";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { pluginSubject, type Report, requirements, runSuite } from "@engenho/conformance";
+import { type Report, requirements, runSuite } from "@engenho/conformance";
 import { conformanceBin, serverForTests, startValkey, suiteShare, valkey } from "@engenho/testbed";
 import { afterAll, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
-import { plugin } from "../src/plugin.ts";
 
 const server = await serverForTests(valkey);
 const running = server && (await startValkey(server));
@@ -76,17 +78,18 @@ describe.skipIf(running === undefined)("on a real server", { timeout: 0 }, () =>
     expect(status).toBe(1);
   });
 
-  test("a handle works after the server has restarted", async () => {
-    const restart = async (): Promise<void> => await running?.restart();
-    const subject = await pluginSubject(plugin, address, { restart });
-    const { subjects } = await runSuite([subject], requirements, { ids: ["CORE-122"] });
-    expect(subjects[0]?.requirements).toMatchObject([{ status: "passed" }]);
-  });
-
-  test("the subject module has the same hooks", async () => {
+  test("the subject module has the same hooks, and restarts the server", async () => {
+    // The testbed's server is a child of this process, so the command asks this process.
+    await using control = createServer((_, response) => {
+      void running?.restart().then(() => response.end());
+    });
+    await once(control.listen(0, "127.0.0.1"), "listening");
+    const url = `http://127.0.0.1:${(control.address() as AddressInfo).port}`;
     vi.stubEnv("REDIS_STORE", address);
+    vi.stubEnv("REDIS_RESTART", `"${process.execPath}" -e "fetch('${url}')"`);
     const { default: subject } = await import("../conformance.ts");
-    const { subjects } = await runSuite([subject], requirements, { ids: ["DUR-001", "EXT-017"] });
-    expect(subjects[0]?.requirements).toMatchObject([{ status: "passed" }, { status: "passed" }]);
+    const ids = ["CORE-122", "DUR-001", "EXT-017"];
+    const { subjects } = await runSuite([subject], requirements, { ids });
+    expect(subjects[0]?.requirements).toMatchObject(ids.map(() => ({ status: "passed" })));
   });
 });

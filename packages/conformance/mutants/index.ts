@@ -32,6 +32,7 @@ import { durabilityMutants } from "./durability/persistence.ts";
 import { writeAheadLogMutants } from "./durability/write-ahead-log.ts";
 import { externalEdgeCaseMutants } from "./external/edge-cases.ts";
 import { errorReplyMutants } from "./external/error-replies.ts";
+import { afterFaultMutants } from "./external/after-faults.ts";
 import { layerMutants } from "./external/layers.ts";
 import { networkFaultMutants } from "./external/network-faults.ts";
 import { externalMutants } from "./external/other-clients.ts";
@@ -96,6 +97,7 @@ export const mutants: readonly Mutant[] = [
   ...optionalMethodMutants,
   ...serverMutants,
   ...networkFaultMutants,
+  ...afterFaultMutants,
   ...layerMutants,
   ...errorReplyMutants,
   ...otherPathMutants,

@@ -143,6 +143,7 @@ test.concurrent("an error for a missing key does not use up the timeout", async 
   expect(status).toBe(1);
   expect(text).toMatch(/^failed `remove` threw HTTP 404 .* ignore it\n/);
   expect(text).not.toContain("--timeout");
+  expect(text).toMatch(/this call threw in \d+ attempts over /);
   expect(report.subjects[0]?.requirements[0]?.message).toMatch(/in \d+ attempts: HTTP 404$/);
 });
 

@@ -141,5 +141,6 @@ test.concurrent("a handle that recovers soon after a new one works is only slow"
   expect(subjects[0]?.requirements).toMatchObject([
     { level: "SHOULD", message: expect.stringMatching(/^the handle did not reconnect within/) },
   ]);
+  expect(subjects[0]?.requirements[0]?.remarks?.join()).toContain("raise --timeout");
   expect(exitStatus).toBe(0);
 });

@@ -1,6 +1,6 @@
 /** An exclusive store on LevelDB, with atomic restores. */
 
-import { BackendError, createBackend, type Driver } from "@engenho/sdk";
+import { BackendError, createBackend, type Driver, StoreFailedError } from "@engenho/sdk";
 import { ClassicLevel } from "classic-level";
 import { embeddedSubject } from "./embedded-subject.ts";
 import { entryOf, keyOf, valueOf } from "./layout.ts";
@@ -18,20 +18,25 @@ async function openDatabase(directory: string): Promise<Database> {
   }
 }
 
+/** LevelDB goes on appending behind a torn record, and its next open drops all that follows it. */
+function rethrow(cause: Error & { code?: string }): never {
+  throw cause.code === "LEVEL_IO_ERROR" ? new StoreFailedError(cause.message, { cause }) : cause;
+}
+
 function driverOf(db: Database): Driver {
   return {
     async load() {
       const pairs = await db.iterator().all();
       return { entries: pairs.map(([key, value]) => entryOf(key, value)) };
     },
-    put: (entry) => db.put(keyOf(entry.ref), valueOf(entry)),
-    remove: (ref) => db.del(keyOf(ref)),
+    put: (entry) => db.put(keyOf(entry.ref), valueOf(entry)).catch(rethrow),
+    remove: (ref) => db.del(keyOf(ref)).catch(rethrow),
     async replaceAll(entries) {
       const old = await db.keys().all();
       const batch = db.batch();
       for (const key of old) batch.del(key);
       for (const entry of entries) batch.put(keyOf(entry.ref), valueOf(entry));
-      await batch.write();
+      await batch.write().catch(rethrow);
     },
     close: () => db.close(),
   };

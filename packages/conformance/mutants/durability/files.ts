@@ -85,6 +85,20 @@ export const fileMutants: readonly Mutant[] = [
     make: logFile("ignores-short-copy"),
   },
   {
+    id: "file-keeps-failed-append",
+    title: "appends behind the first bytes of a write that a full disk has refused",
+    breaks: ["DUR-028"],
+    says: /wrote on when there was room, and was killed: the store can no longer be read/,
+    make: logFile("keeps-failed-append"),
+  },
+  {
+    id: "file-stays-full",
+    title: "refuses every write after the disk was full once, and calls itself healthy",
+    breaks: ["DUR-029"],
+    says: /had room again, but the store went on refusing writes/,
+    make: logFile("stays-full"),
+  },
+  {
     id: "file-locks-late",
     title: "asks for its write lock only after a transaction's first read",
     breaks: ["CONC-018"],

@@ -22,6 +22,8 @@ export type LogBug =
   | "removes-before-rename"
   | "appends-to-torn-line"
   | "ignores-short-append"
+  | "keeps-failed-append"
+  | "stays-full"
   | "ignores-short-copy"
   | "ignores-parse-error"
   | "ignores-read-error";
@@ -64,6 +66,7 @@ export async function openLog(directory: string, bug: LogBug): Promise<StoreBack
   const openMark = join(directory, bug, "open");
   const live = new Map<string, Line>();
   let appended = 0;
+  let appendError: unknown;
   let idleTimer: NodeJS.Timeout | undefined;
 
   const remember = (line: Line): void => {
@@ -80,14 +83,26 @@ export async function openLog(directory: string, bug: LogBug): Promise<StoreBack
     if (bug === "removes-before-rename") fs.rmSync(path, { force: true });
     fs.renameSync(`${path}.new`, path);
   };
+  const appendWhole = (text: string): void => {
+    if (bug === "stays-full" && appendError !== undefined) throw appendError;
+    const size = fs.statSync(path, { throwIfNoEntry: false })?.size ?? 0;
+    try {
+      fs.appendFileSync(path, text);
+    } catch (error) {
+      appendError = error;
+      if (bug !== "keeps-failed-append") fs.truncateSync(path, size);
+      throw error;
+    }
+  };
   const append = async (line: Line): Promise<void> => {
     const text = `${JSON.stringify(line)}\n`;
     if (bug === "ignores-short-append") writeOnce(path, "a", text);
-    else fs.appendFileSync(path, text);
+    else appendWhole(text);
     remember(line);
     if (++appended > live.size) compact("write");
     clearTimeout(idleTimer);
-    idleTimer = setTimeout(() => compact("idle"), 100);
+    // This would repair the log by chance.
+    if (bug !== "keeps-failed-append") idleTimer = setTimeout(() => compact("idle"), 100);
   };
 
   for (const line of readLines(path, bug)) remember(line);

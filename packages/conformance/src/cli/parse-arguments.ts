@@ -8,7 +8,7 @@ import { type Profile, profiles } from "../requirements/requirement.ts";
 import { defaultMaxHandles, leastMaxHandles } from "../run/admission.ts";
 import { thoroughSeconds } from "../stores/check-settings.ts";
 import type { ProgramSource } from "../subject/subject-source.ts";
-import { integer, milliseconds, profileNamed, readOptions } from "./read-options.ts";
+import { integer, joinFilters, milliseconds, profileNamed, readOptions } from "./read-options.ts";
 import { subcommandHelp } from "./subcommands.ts";
 
 /** The parsed command line. Undefined means that the option was not given. */
@@ -68,7 +68,8 @@ Sizes of a run, from the smallest:
 --no-quick and --no-full turn a size off. Every other size but --smoke overrides --quick.
 
 Everyday options:
-  --filter TEXT         only requirements with TEXT in their id or title; /…/ is a regular expression
+  --filter TEXT         only requirements with TEXT in their id or title (repeatable); also takes
+                        ids joined by commas, or a /regular expression/
   --failed              only requirements that failed when they last ran, with the same seed
   --bail                stop at the first failure
   --keep                leave the stores of failed checks, and print where they are
@@ -120,7 +121,7 @@ As "engenho test": 0 conformant; 3 not conformant; 2 an invalid option; 1 the su
 
 const options = {
   profile: { type: "string", multiple: true },
-  filter: { type: "string" },
+  filter: { type: "string", multiple: true },
   skip: { type: "string", multiple: true },
   failed: { type: "boolean" },
   "known-failure": { type: "string", multiple: true },
@@ -192,7 +193,7 @@ export function parseArguments(args: readonly string[]): Arguments {
     program:
       values.exec === undefined ? undefined : { exec: values.exec, template: values.address },
     profiles: values.profile?.map(profileNamed),
-    filter: values.filter,
+    filter: joinFilters(values.filter),
     skip: values.skip,
     failed: values.failed ?? false,
     knownFailures: values["known-failure"] && knownFailuresOf(values["known-failure"]),

@@ -2,20 +2,47 @@
 
 import { parseArgs, type ParseArgsOptionsConfig } from "node:util";
 import { UsageError } from "@engenho/sdk/internal";
+import { requirements } from "../requirements/index.ts";
 import { type Profile, profiles } from "../requirements/requirement.ts";
+import { selectRequirements } from "../run/select-requirements.ts";
 
-/** Calls Node's `parseArgs`, and turns its errors into UsageErrors. */
+/** Calls Node's `parseArgs`, and turns its errors into UsageErrors. Warns of dropped values. */
 export function readOptions<const Options extends ParseArgsOptionsConfig>(
   args: readonly string[],
   options: Options,
 ): ReturnType<typeof parseArgs<{ args: string[]; options: Options; allowPositionals: true }>> {
   try {
-    return parseArgs({ args: [...args], options, allowPositionals: true });
+    const parsed = parseArgs({ args: [...args], options, allowPositionals: true });
+    for (const name of overriddenOptions(args, options))
+      console.error(`conformance: warning: --${name} takes one value, so only the last one counts`);
+    return parsed;
   } catch (error) {
     // Keep only Node's first sentence. `main` appends a pointer to --help.
     const message = error instanceof Error ? error.message : String(error);
     throw new UsageError(message.split(/\.(?:\s|$)/)[0] ?? message, { cause: error });
   }
+}
+
+/** These are not refused, because a script's options are overridden by appending others. */
+function overriddenOptions(args: readonly string[], options: ParseArgsOptionsConfig): string[] {
+  const { tokens } = parseArgs({ args: [...args], options, allowPositionals: true, tokens: true });
+  const given = tokens.filter((token) => token.kind === "option");
+  return [...Map.groupBy(given, ({ name }) => name)]
+    .filter(([name]) => options[name]?.multiple !== true)
+    .filter(([, same]) => same.some(({ value }) => value !== same[0]?.value))
+    .map(([name]) => name);
+}
+
+/** One filter that selects all that these do. Throws a UsageError if one of several finds nothing. */
+export function joinFilters(filters: readonly string[] = []): string | undefined {
+  if (filters.length <= 1) return filters[0];
+  const ids = filters.flatMap((filter) => {
+    const selected = selectRequirements(requirements, { filter });
+    if (selected.length === 0)
+      throw new UsageError(`--filter ${filter} matches no requirement; --list prints them`);
+    return selected.map(({ id }) => id);
+  });
+  return [...new Set(ids)].join(",");
 }
 
 /** The profile of this name. Throws a UsageError if there is none. */

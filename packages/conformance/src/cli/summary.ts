@@ -49,6 +49,7 @@ export function summaryLines(report: Report, options: SummaryOptions): string[] 
     ...table(report, options),
     ...report.subjects.flatMap((subject) => untested(report, subject, verbose)),
     ...(verbose ? [] : untestedSummary(report, reportPath)),
+    ...report.subjects.flatMap(untestedFaults),
     ...runLimits(report),
     ...report.subjects.flatMap((subject) => speedAdvice(report, subject)),
     ...failedShoulds(report),
@@ -87,11 +88,12 @@ function detail(
   const { explanation } = first;
   const heading =
     explanation?.summary ?? (named === undefined ? plainHeading(first) : headline(named));
-  const { violated, foundBy, message } = failureText(group);
+  const { violated, advice, foundBy, message } = failureText(group);
   const lines = [
     `  ${paint.red("failed")} ${paint.bold(heading)}`,
     ...(explanation?.lines ?? []).map((line) => `      ${line}`),
     ...(violated ? [`    violates ${violated.id}: ${violated.title}`] : []),
+    ...(advice === undefined ? [] : [`    usual fix: ${advice}`]),
     ...(foundBy ? [`    found by ${foundBy.id}${foundBy.title ? `: ${foundBy.title}` : ""}`] : []),
     ...(message === undefined ? [] : [`    ${message}`]),
     ...shortTraceLines(first).map((line) => `      ${line}`),
@@ -243,7 +245,11 @@ function untestedSummary(
   { subjects, environment }: Report,
   reportPath: string | undefined,
 ): string[] {
-  const hooks = new Set(subjects.flatMap(({ missingHooks = [] }) => missingHooks));
+  const hooks = new Set(
+    subjects.flatMap((subject) =>
+      (subject.missingHooks ?? []).filter((hook) => faultOf(hook, subject) === undefined),
+    ),
+  );
   const partial = subjects.flatMap(({ requirements }) => requirements).filter(({ notes }) => notes);
   const parts = [
     ...(hooks.size > 0
@@ -259,6 +265,26 @@ function untestedSummary(
   if (parts.length === 0) return [];
   const where = reportPath === undefined ? "--verbose" : "The report";
   return [`${parts.join(" ")} ${where} has the details.`];
+}
+
+/** Every shared store meets these faults in production, so their hooks are more than optional. */
+const hookFaults: ReadonlyMap<string, string> = new Map([
+  ["restart()", "Restarts of the server were not tested, so a handle may stay broken after one"],
+  [
+    "compact()",
+    "Gaps in the change stream were not tested, so a handle may miss changes or crash at one",
+  ],
+]);
+
+function faultOf(hook: string, { capabilities }: SubjectReport): string | undefined {
+  return capabilities.sharing === "shared" ? hookFaults.get(hook) : undefined;
+}
+
+function untestedFaults(subject: SubjectReport): string[] {
+  return (subject.missingHooks ?? []).flatMap((hook) => {
+    const fault = faultOf(hook, subject);
+    return fault === undefined ? [] : [`${subject.name}: ${fault}. Add the hook ${hook}.`];
+  });
 }
 
 /** Whatever made this run differ from a complete one of the default size. */

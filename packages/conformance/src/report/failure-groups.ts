@@ -12,6 +12,8 @@ export interface FailureGroup {
   /** The failure that is easiest to read: an explained one, or that with the fewest calls. */
   readonly first: RequirementReport;
   readonly others: readonly RequirementReport[];
+  /** Set if the bug shows only in what the headline's check adds to a rule that holds otherwise. */
+  readonly isSpecific?: boolean | undefined;
 }
 
 /** A failure in so few checks is probably caused by what they test. */
@@ -19,6 +21,7 @@ const fewChecks = 3;
 
 /** The heading of a group without a headline. */
 export function plainHeading({ failureKind }: RequirementReport): string {
+  if (failureKind === "stray") return "An uncaught error of the backend would end the process";
   return failureKind === "leak"
     ? "The backend left something open after close()"
     : "The backend failed in a call that many checks make";
@@ -50,7 +53,7 @@ function ledByExplanations(groups: readonly FailureGroup[]): FailureGroup[] {
       const first = bestExplained(members);
       if (first === undefined) return parts;
       const others = members.filter((each) => each !== first);
-      return [{ headline: parts[0]?.headline, first, others }];
+      return [{ ...(parts[0] as FailureGroup), first, others }];
     })
     .toSorted((a, b) => rank(a) - rank(b));
 }
@@ -98,8 +101,9 @@ function groupOf(
     first,
     others: members.filter((each) => each !== first),
   });
-  if (clearest.failureKind === "leak") return ledBy(clearest);
-  if (isSideEffect(clearest))
+  if (clearest.failureKind === "leak" || clearest.failureKind === "stray") return ledBy(clearest);
+  // A failure of `close` is unrelated to its requirement's sentence.
+  if (clearest.failureKind === "close")
     return ledBy(clearest, members.length <= fewChecks ? clearest : undefined);
   const roots = members.filter((each) => rootOf(each, failed) === each);
   const cited = roots.find(({ id }) => members.some((each) => each.violates === id));
@@ -110,7 +114,12 @@ function groupOf(
     return ledBy(clearest, violated);
   // The rule holds in its own check, so the bug lies in what these checks add, such as a crash.
   const specific = roots.find(({ inSetUp }) => inSetUp !== true);
-  return ledBy(specific ?? clearest, specific ?? violated);
+  const isSpecific =
+    holdsOtherwise &&
+    specific !== undefined &&
+    !isStress(specific) &&
+    roots.filter((each) => !isStress(each)).length <= fewChecks;
+  return { ...ledBy(specific ?? clearest, specific ?? violated), isSpecific };
 }
 
 function clearestFirst(a: RequirementReport, b: RequirementReport): number {
@@ -127,9 +136,4 @@ function isStress({ id }: RequirementReport): boolean {
 
 function lengthOf({ callCount, story }: RequirementReport): number {
   return callCount ?? story?.length ?? 0;
-}
-
-/** Whether the failure is unrelated to its requirement's sentence, as an uncaught error is. */
-function isSideEffect({ failureKind }: RequirementReport): boolean {
-  return failureKind === "stray" || failureKind === "close";
 }

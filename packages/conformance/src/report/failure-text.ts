@@ -10,6 +10,8 @@ import type { FailureGroup } from "./failure-groups.ts";
 export interface FailureText {
   /** The requirement that an explained mistake violates, if that is known. */
   readonly violated?: Pick<SelectedRequirement, "id" | "title"> | undefined;
+  /** That requirement's `fix`, if the mistake shows only in what its check adds. */
+  readonly advice?: string | undefined;
   /** The check that failed, unless it is the heading. */
   readonly foundBy?: { readonly id: string; readonly title?: string } | undefined;
   /** The check's own message. */
@@ -29,15 +31,20 @@ export function failureText(group: FailureGroup): FailureText {
   const id = violatedId(group);
   return {
     violated: [first, ...requirements].find((each) => each.id === id),
+    advice:
+      group.isSpecific && id === headline?.id
+        ? requirements.find((each) => each.id === id)?.fix
+        : undefined,
     foundBy: { id: first.id },
   };
 }
 
-function violatedId({ headline, first, others }: FailureGroup): string | undefined {
+function violatedId({ headline, first, others, isSpecific }: FailureGroup): string | undefined {
   const lastLine = first.explanation?.lines.at(-1);
   if (lastLine?.endsWith(raceEnding) && crashRules.has(first.violates ?? first.id))
     return undefined;
   if (lastLine === noFaultLine) return crashRules.has(first.violates) ? reopenRule : undefined;
+  if (isSpecific === true && !crashRules.has(first.violates)) return headline?.id;
   if (first.violates !== undefined) return first.violates;
   const isCited = headline !== undefined && others.some(({ violates }) => violates === headline.id);
   if (isCited && !crashRules.has(headline.id)) return headline.id;

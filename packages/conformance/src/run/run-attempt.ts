@@ -20,6 +20,7 @@ import { type Attempt, stoppedAttempt } from "../verdict/attempt.ts";
 import { deriveSeed } from "./derive-seed.ts";
 import { comparisonLog, logComparison } from "./explain/audit.ts";
 import { explain, replaysEnded } from "./explain/explain.ts";
+import { unlessOvertaken } from "./explain/overtaken.ts";
 import {
   blameStream,
   closingFindings,
@@ -96,7 +97,9 @@ export async function runAttempt(
   }
   // A check that timed out may still be running, so its handles are not leaks.
   const leaks = ending === timedOut ? [] : await findLeaks(scope, () => stores.openFiles());
-  later.push(...leaks.map(leakFinding), ...scope.strayErrors.map(strayFinding));
+  // An uncaught error comes first: it would end the process, and often causes the rest.
+  later.unshift(...scope.strayErrors.map(strayFinding));
+  later.push(...leaks.map(leakFinding));
   scope.ended = true;
   forgetHandles(scope);
   if (findings.length === 0) findings.push(...later.splice(0, 1));
@@ -112,6 +115,7 @@ export async function runAttempt(
   }
   const problems = findings
     .map((each): Finding => ({ ...each, excuse: excuseFor(each, calls, hasServerStalled) }))
+    .map((each) => unlessOvertaken(each, (each.at ?? lastActive).store, prepared, requirement))
     .map((each) => (lostEvent === undefined ? each : blameStream(each, lostEvent, requirement)))
     .map((each) => withTrace(each, stores));
   const consequences = later.map((each) => withTrace(each, stores));

@@ -49,7 +49,8 @@ function replace(entries: Entries, next: readonly StoredEntry[]): void {
   for (const entry of next) entries.set(referenceKey(entry.ref), entry);
 }
 
-function onObjects(
+/** A store on a map of objects. `vary` replaces some methods of its ObjectStore. */
+export function onObjects(
   vary: (inner: ObjectStore, context: StoreContext) => Partial<ObjectStore>,
 ): Subject {
   const buckets = new Map<string, Map<string, Uint8Array>>();

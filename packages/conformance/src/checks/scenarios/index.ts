@@ -19,6 +19,7 @@ export * from "./steps/corruption.ts";
 export * from "./steps/resets.ts";
 export * from "./steps/contention.ts";
 export * from "./steps/outages.ts";
+export * from "./steps/idle-stores.ts";
 export * from "./steps/layouts.ts";
 export * from "./steps/dry-runs.ts";
 export * from "./steps/sizes.ts";

@@ -221,7 +221,7 @@ class RunningCalls {
 }
 
 /** Lets the polls that follow earlier calls pass, so that the messages counted are the call's. */
-async function untilQuiet(relay: AimingRelay): Promise<void> {
+export async function untilQuiet(relay: AimingRelay): Promise<void> {
   const total = (): number => relay.messages.request + relay.messages.reply;
   // Count turns too: on a busy event loop, a timer fires before the sockets are read.
   for (let quietTurns = 0, left = 30; quietTurns < 4 && left > 0; left--) {

@@ -6,7 +6,7 @@ import { requirements } from "../../requirements/index.ts";
 import type { Requirement } from "../../requirements/requirement.ts";
 import { isProvisional } from "../../run/describe-requirement.ts";
 import { selectRequirements } from "../../run/select-requirements.ts";
-import { profileNamed, readOptions } from "../read-options.ts";
+import { joinFilters, profileNamed, readOptions } from "../read-options.ts";
 import type { Subcommand } from "../subcommand.ts";
 import { listLines } from "./list-lines.ts";
 
@@ -16,7 +16,8 @@ Prints the requirements: id, level, profile, sentence.
 
 Options:
   --profile NAME   only this profile (may be repeated)
-  --filter TEXT    only requirements with this in their id or title; /…/ is a regular expression
+  --filter TEXT    only requirements with this in their id or title (may be repeated); also takes
+                   ids joined by commas, or a /regular expression/
   --json           as JSON, with what \`conformance explain\` says of each
   --help           print this`;
 
@@ -32,7 +33,10 @@ export const list: Subcommand = {
     }
     if (positionals[0] !== undefined)
       throw new UsageError(`list takes no "${positionals[0]}"; --filter narrows it`);
-    const selection = { profiles: values.profile?.map(profileNamed), filter: values.filter };
+    const selection = {
+      profiles: values.profile?.map(profileNamed),
+      filter: joinFilters(values.filter),
+    };
     const selected = selectRequirements(requirements, selection);
     if (values.json) terminal.line(JSON.stringify(selected.map(asData), null, 2));
     else for (const line of listLines(selected)) terminal.line(line);
@@ -42,7 +46,7 @@ export const list: Subcommand = {
 
 const options = {
   profile: { type: "string", multiple: true },
-  filter: { type: "string" },
+  filter: { type: "string", multiple: true },
   json: { type: "boolean" },
   help: { type: "boolean", short: "h" },
 } as const;

@@ -28,7 +28,9 @@ import {
   writeWithoutWaiting,
 } from "../../checks/scenarios/index.ts";
 import { findStaleRead, relaxReads } from "../../checks/sessions.ts";
-import type { Context } from "../../stores/context.ts";
+import { raceDuringReconnects } from "../../checks/sweep/rival.ts";
+import { type Context, withOwnStores } from "../../stores/context.ts";
+import { currentScope } from "../../stores/leaks/requirement-scope.ts";
 import { allOf } from "../applicability.ts";
 import { concurrencyMust } from "../chapters.ts";
 import {
@@ -178,13 +180,13 @@ export const concurrencyHistoryRequirements: readonly Requirement[] = [
   concurrencyMust({
     id: "CONC-013",
     title:
-      "In a `shared` store, when two handles concurrently write a resource with the same `ifRevision`, exactly one write takes effect. This holds for creates, replaces and deletes.",
+      "In a `shared` store, when two handles concurrently write a resource with the same `ifRevision`, exactly one write takes effect. This holds for creates, replaces and deletes. If the connection of one breaks, at most one does.",
     why: "Replicas rely on `ifRevision` to exclude each other. A lock inside one process cannot do that.",
-    fix: "Let the system compare and write in one atomic operation: a transaction, a script or a conditional request. Reading the revision first and then writing leaves a gap for the other handle.",
+    fix: "Let the system compare and write in one atomic operation: a transaction, a script or a conditional request. Reading the revision first and then writing leaves a gap for the other handle. A guard that belongs to a connection, such as `WATCH` or a lock, ends with it, so do not let your client reconnect during a write.",
     appliesTo: allOf(declares("sharing", "shared"), supportsAnyPrecondition),
     cost: "basic",
     reliesOn: ["CORE-044", "CORE-045", "CORE-082", "CORE-018", "EXT-008"],
-    check: scenarioNeeding("reopen", raceTwoHandles({ rounds: 40 })),
+    check: withOwnStores(oneOfTwoHandlesWins),
   }),
   concurrencyMust({
     id: "CONC-017",
@@ -201,6 +203,13 @@ export const concurrencyHistoryRequirements: readonly Requirement[] = [
     check: scenarioNeeding("reopen", raceTwoBatches({ rounds: 4 })),
   }),
 ];
+
+async function oneOfTwoHandlesWins(context: Context): Promise<void> {
+  await scenarioNeeding("reopen", raceTwoHandles({ rounds: 40 }))(context);
+  if (context.subject.endpoint === undefined || context.replay !== undefined) return;
+  if (currentScope()?.isSmoke === true && !context.isListed) return;
+  await raceDuringReconnects(context);
+}
 
 /** Uses two handles if the store is shared. */
 async function historiesAreLinearizable(context: Context): Promise<void> {

@@ -2,7 +2,14 @@
 
 import { BackendError } from "@engenho/sdk";
 import type { ObjectStore } from "@engenho/sdk/object-store";
-import { assert, assertBytes, assertEqual, fail, show } from "../../checks/assertions.ts";
+import {
+  assert,
+  assertBytes,
+  assertEqual,
+  fail,
+  rejection,
+  show,
+} from "../../checks/assertions.ts";
 import { mapConcurrently } from "../../checks/map-concurrently.ts";
 import { retryUntilRecovered } from "../../checks/outages.ts";
 import { Random } from "../../checks/scenarios/random.ts";
@@ -122,7 +129,7 @@ class Objects {
   readonly #inner: ObjectStore;
   readonly #patienceMs: number;
 
-  /** @param patienceMs How long to repeat a call, if that is less than `--timeout`. */
+  /** @param patienceMs How long to repeat a call that fails while others work. */
   constructor(inner: ObjectStore, patienceMs = Infinity) {
     this.#patienceMs = patienceMs;
     this.#inner = inner;
@@ -180,14 +187,22 @@ class Objects {
   async #send<T>(what: string, call: (signal: AbortSignal) => Promise<T>): Promise<T> {
     let failures = 0;
     let deadline: number | undefined;
+    let isOnlyThisCall = false;
     const mayPass = (error: unknown): boolean => {
       if (BackendError.is(error) && !error.retryable) return false;
       deadline ??= performance.now() + this.#patienceMs;
-      if (++failures < sdkAttempts || performance.now() < deadline) return true;
+      failures++;
+      if (!isOnlyThisCall) return true;
       const message = `${what} did not succeed in ${failures} attempts: ${errorLine(error)}`;
       throw new LimitError(message, this.#patienceMs);
     };
-    const attempt = (): Promise<T> => call(new AbortController().signal);
+    const attempt = async (): Promise<T> => {
+      const { signal } = new AbortController();
+      // A server that refuses other calls too is throttling or down, and gets all of `--timeout`.
+      if (failures >= sdkAttempts && performance.now() > (deadline ?? Infinity))
+        isOnlyThisCall = (await rejection(this.#inner.list(prefix, signal))) === undefined;
+      return await call(signal);
+    };
     const result = await retryUntilRecovered(`${what} did not succeed`, attempt, mayPass);
     noteProgress();
     return result;

@@ -28,7 +28,7 @@ export const outageRequirements: readonly Requirement[] = [
     title:
       "After its connection breaks, an idle handle resumes following the system. Its watches deliver other clients' changes, reset, or reject with `unavailable`, `timeout` or, with a warning, `internal`.",
     why: "A controller only waits on its watch. If just a read revives the stream, it waits forever.",
-    fix: "End `changes` or throw when the connection closes, and the SDK calls it again. A client library that reconnects by itself often does not subscribe again.",
+    fix: "End `changes` or throw when the connection closes, and the SDK calls it again. A client library that reconnects by itself often does not subscribe again. If you subscribe again yourself, then also read what you have missed.",
     appliesTo: allOf(canDisconnect, supportsWatch),
     cost: "sleeping",
     reliesOn: ["EXT-014"],

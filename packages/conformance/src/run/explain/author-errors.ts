@@ -5,6 +5,7 @@ import { fingerprintOf } from "../../checks/error-fingerprint.ts";
 import { isOurs } from "../../checks/failure-cause.ts";
 import type { DriverCall } from "../../stores/driver-calls/driver-call.ts";
 import { displayPlace, stackFrames } from "../../stores/leaks/handle-tracker.ts";
+import { formatDuration } from "../../stores/timing/deadline.ts";
 import { causeChain } from "../../subject/error-line.ts";
 import type { Disagreement } from "./disagreement.ts";
 import { describeError, methodOf, nameOf } from "./words.ts";
@@ -51,6 +52,18 @@ export function callBehind(
 /** The SDK reconnects after such an error, so a check may only see what it delays. */
 export function lastStreamError(calls: readonly DriverCall[]): DriverCall | undefined {
   return failedCalls(calls).findLast(({ method }) => streamMethods.has(method));
+}
+
+/** Says how often and how long a call was repeated, because its error may be the server's. */
+export function attemptLines(call: DriverCall, history: readonly DriverCall[]): string[] {
+  const keyOf = ({ target, written, argument }: DriverCall): unknown =>
+    (target ?? written?.[0])?.key ?? argument;
+  const attempts = failedCalls(history).filter(
+    (each) => each.method === call.method && keyOf(each) === keyOf(call),
+  );
+  const spanMs = (attempts.at(-1)?.startedMs ?? 0) - call.startedMs;
+  if (attempts[0] !== call || spanMs < 1_000) return [];
+  return [`(this call threw in ${attempts.length} attempts over ${formatDuration(spanMs)})`];
 }
 
 export function thrownBy(call: DriverCall): Disagreement {

@@ -1,6 +1,7 @@
 /** Compares `load`, `read`, `get` and `list` with the map. */
 
 import { visible } from "@engenho/sdk/internal";
+import { plural } from "../../checks/scenarios/plural.ts";
 import { type DriverCall, hasResult, type Item } from "../../stores/driver-calls/driver-call.ts";
 import type { Disagreement } from "./disagreement.ts";
 import { matches, type Model, type Version } from "./model.ts";
@@ -24,7 +25,12 @@ export function* compareReads(model: Model): Generator<Disagreement> {
     for (const item of bySize) yield* compareValue(model, call, item, possible(item));
     const lost = missing.flatMap((item) => [...compareValue(model, call, item, possible(item))]);
     const total = found.size + lost.length;
-    const share = total > 3 ? `; it returned ${found.size} of ${total} entries` : "";
+    const repeats = call.found.length - found.size;
+    const repeated =
+      repeats > 0
+        ? `, and ${plural(repeats, "duplicate")}: if it reads pages, continue in exactly the order that they are sorted by`
+        : "";
+    const share = total > 3 ? `; it returned ${found.size} of ${total} entries${repeated}` : "";
     for (const each of lost) yield { ...each, summary: each.summary + share };
     yield* compareDamage(model, call);
     if (call.reply?.position === undefined) continue;

@@ -7,7 +7,7 @@ import {
   type LogEvent,
 } from "../../stores/driver-calls/driver-call.ts";
 import { isChange } from "./compare-positions.ts";
-import { type Disagreement, onlyFirst } from "./disagreement.ts";
+import { type Disagreement, onlyFirst, timeOf } from "./disagreement.ts";
 import { matches, type Model, type Version } from "./model.ts";
 import { methodOf, nameOf } from "./words.ts";
 import { compareValue } from "./wrong-value.ts";
@@ -90,7 +90,7 @@ function* findOmissions(
       if (isRight) continue;
       if (last?.event === event && due.sync === undefined)
         yield* compareValue(model, stream, last.item, possible, event);
-      yield omission(stream, event, item, due);
+      yield withCompaction(model, omission(stream, event, item, due), write);
     }
   }
 }
@@ -140,6 +140,16 @@ function omission(
   }
   const summary = `${methodOf(call)} did not report ${what}, for which ${methodOf(write)} had returned position ${written}`;
   return { rule: "omission", summary, call, event, about, evidence: [write, sync] };
+}
+
+/** A stream cannot report what was discarded, but it must say so. */
+function withCompaction(model: Model, found: Disagreement, write: DriverCall): Disagreement {
+  const compaction = model.calls.find(
+    ({ method, start }) => method === "compact" && start > write.end && start < timeOf(found),
+  );
+  if (compaction === undefined || found.call.method !== "changes") return found;
+  const summary = `${found.summary}; if \`compact\` has discarded it, yield a gap`;
+  return { ...found, summary, evidence: [...(found.evidence ?? []), compaction] };
 }
 
 /**

@@ -17,6 +17,10 @@ export function* compareWrites(model: Model): Generator<Disagreement> {
   const successors = new Map<string, DriverCall>();
   for (const call of model.calls) {
     const [item] = call.written ?? [];
+    if (call.reply?.isConflictText) {
+      const summary = `${methodOf(call)} returned "conflict": throw a \`BackendError\` with that code`;
+      yield { rule: "returned conflict", summary, call, about: call.written ?? [] };
+    }
     if (item === undefined || call.method === "replaceAll" || !model.isPlain(item)) continue;
     const before = predecessorsOf(model, call, item);
     if (before.some(({ isOpaque }) => isOpaque)) continue;
@@ -26,6 +30,11 @@ export function* compareWrites(model: Model): Generator<Disagreement> {
     const matching = before.filter((version) => mayMatch(expected, version));
 
     if (isConflict(call)) {
+      const miss = missAfterRefusal(model, call, item);
+      if (miss !== undefined) {
+        const summary = `\`create\` returned false for ${nameOf(item)}, which ${methodOf(miss)} then did not find: return false only if the key exists, and throw if the server says to try again`;
+        yield { ...found, rule: "false conflict", summary, evidence: [miss] };
+      }
       if (!before.every((version) => mustMatch(expected, version))) continue;
       if (!isUndisturbed(model, call) || mayHaveCreated(model, call, item)) continue;
       const answer = call.thrown ? "reported a conflict" : "did not return true";
@@ -82,6 +91,29 @@ function isUndisturbed(model: Model, call: DriverCall): boolean {
   const isRival = (other: DriverCall): boolean =>
     other.written !== undefined && overlaps(call, other) && !call.batch?.includes(other);
   return call.end < model.firstFaultAt && !model.calls.some(isRival);
+}
+
+/** A read that lacks a key which `create` has just called taken, although none was removed. */
+function missAfterRefusal(model: Model, call: DriverCall, { key }: Item): DriverCall | undefined {
+  if (call.reply?.created !== false) return undefined;
+  const read = model.calls.find(
+    (each) => each.start > call.end && hasResult(each) && shows(each, key) !== undefined,
+  );
+  if (read === undefined || shows(read, key) || read.end >= model.endsAt) return undefined;
+  // After a removal the key may be gone, and after a successful `create` the read is wrong.
+  const isInDoubt = ({ call: write, content, outcome, start }: Version): boolean =>
+    write !== undefined && start < read.end && (content === undefined || outcome === "done");
+  return model.versionsOf(key).some(isInDoubt) ? undefined : read;
+}
+
+/** Whether a `get` or `list` has found the key. Undefined if it says nothing about it. */
+function shows(
+  { method, target, found, argument, reply }: DriverCall,
+  key: string,
+): boolean | undefined {
+  if (method === "get" && target?.key === key) return found?.[0]?.content !== undefined;
+  if (method !== "list" || key <= String(argument) || reply?.keys === undefined) return undefined;
+  return reply.keys.includes(key) || (reply.more ? undefined : false);
 }
 
 /** A client that sends a `create` twice may return false, but the object then exists. */

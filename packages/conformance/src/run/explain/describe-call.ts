@@ -59,6 +59,7 @@ function resultOf(call: DriverCall, found: Disagreement): string {
   if (events !== undefined) return someEvents(call, found);
   if (thrown !== undefined) return errorOf(thrown.error, found);
   if (end === Infinity) return "still pending";
+  if (reply.isConflictText) return showValue("conflict");
   if (method === "create") return showValue(reply.created);
   if (reply.keys !== undefined) return `${someKeys(reply.keys)}, more: ${reply.more}`;
   const fields = fieldsOf(reply, found);

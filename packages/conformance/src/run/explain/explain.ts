@@ -11,7 +11,13 @@ import type { FailureKind, RequirementReport } from "../../verdict/report.ts";
 import type { Finding } from "../findings.ts";
 import { errorCause, hangCause } from "../trace/cause-types.ts";
 import { noFaultLine, raceEnding } from "../trace/closing-lines.ts";
-import { callBehind, failedCalls, lastStreamError, thrownBy } from "./author-errors.ts";
+import {
+  attemptLines,
+  callBehind,
+  failedCalls,
+  lastStreamError,
+  thrownBy,
+} from "./author-errors.ts";
 import { callLines } from "./call-lines.ts";
 import { firstDisagreement } from "./compare.ts";
 import { type Disagreement, timeOf } from "./disagreement.ts";
@@ -87,6 +93,7 @@ async function explainRecord(
 
   const { found, history } = reduced ?? proof;
   const lines = callLines(history, found, reduced !== undefined);
+  lines.push(...attemptLines(found.call, history));
   const needsMore = isFirst && reduction === "passes" && found.call.method === "load";
   const rival = isFirst && reduced === undefined && found.call.method === "load" && rivalOf(proof);
   if (rival) {

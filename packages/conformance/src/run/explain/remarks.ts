@@ -15,6 +15,8 @@ import { crashHooks, isFault } from "./model.ts";
 /** A call that has thrown this often in a row is not merely slow. */
 const repeatedErrors = 3;
 
+const connectionFaults: ReadonlySet<string> = new Set(["networkFault", "disconnect", "restart"]);
+
 /** The remarks on a failure that the author's calls do not explain. */
 export function remarksOn(finding: Finding, store: StoreHistory): string[] {
   const { message, error, failureKind, at } = finding;
@@ -31,6 +33,10 @@ export function remarksOn(finding: Finding, store: StoreHistory): string[] {
     causeChain(error).some((each) => each instanceof LimitError && each.mayBeSlow) &&
     failed === undefined &&
     !keepsThrowing(store, message, failedMs);
+  const mayBackOff =
+    !mayBeSlow &&
+    causeChain(error).some((each) => each instanceof LimitError) &&
+    calls.some(({ method }) => connectionFaults.has(method));
   return [
     pendingRemark(record, failedMs),
     failed && thrownBy(failed).summary,
@@ -38,6 +44,8 @@ export function remarksOn(finding: Finding, store: StoreHistory): string[] {
     fault && `the last fault: ${describeHook(fault)}`,
     stream && !failed && `the change stream's last error: ${thrownBy(stream).summary}`,
     mayBeSlow && "if it is only slow, raise --timeout",
+    mayBackOff &&
+      "if its client pauses for longer before it reconnects, shorten that back-off or raise --timeout",
   ].flatMap((remark) => remark || []);
 }
 

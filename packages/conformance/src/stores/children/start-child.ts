@@ -146,10 +146,10 @@ export async function startChild<Request, Reply>(
   throw new Signal(`${problems[cause]}: ${reason}`, childRemedies[cause]);
 }
 
-/** Node cannot set a limit itself. POSIX counts this one in blocks of 512 bytes. */
+/** Node cannot set a limit itself. This one is soft, so that it can be lifted, and in blocks. */
 function limitCommand(bytes: number | undefined): string[] {
   if (bytes === undefined) return [];
-  return ["sh", "-c", `ulimit -f ${Math.floor(bytes / 512)} && exec "$@"`, "sh"];
+  return ["sh", "-c", `ulimit -S -f ${Math.floor(bytes / 512)} && exec "$@"`, "sh"];
 }
 
 /** Starting a child is the suite's work, so it has its own time limit instead of the check's. */

@@ -21,6 +21,8 @@ export interface Reply {
   readonly previousCommitId?: unknown;
   readonly revision?: unknown;
   readonly replaced?: unknown;
+  /** Set if a write returned the text `conflict`, which only `batchWrites` understands. */
+  readonly isConflictText?: true;
   /** What `create` returned. */
   readonly created?: unknown;
   /** What `list` returned. */

@@ -156,7 +156,9 @@ export class HandleRecorder {
   #write<T>(method: string, args: CallArguments, invoke: () => T, ref?: ResourceRef): T {
     const call = this.#start(method, args);
     if (ref !== undefined) this.#writes.set(ref, call);
-    return this.#record.follow(call, invoke, (written) => (call.reply = replyOf(written ?? {})));
+    return this.#record.follow(call, invoke, (written) => {
+      call.reply = written === "conflict" ? { isConflictText: true } : replyOf(written ?? {});
+    });
   }
 
   #read<T>(

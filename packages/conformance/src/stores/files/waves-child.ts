@@ -1,32 +1,68 @@
-/** The process of `writeUnderLimit`. It writes to a store, closes it, and opens it once more. */
+/** The process of `writeUnderLimit`. */
 
+import { setTimeout as sleep } from "node:timers/promises";
 import type { StoreBackend } from "@engenho/sdk";
 import { errorLine } from "../../subject/error-line.ts";
 import { serveParent } from "../children/serve-parent.ts";
 import type { ScriptCall } from "../kill/script.ts";
-import type { Waves, WavesReply } from "./write-waves.ts";
+import { liftFileSizeLimit } from "./lift-limit.ts";
+import type { Waves, WavesJob, WavesReply } from "./write-waves.ts";
 
-serveParent<WavesReply>(async (waves: Waves, { open, reply }) => {
-  const report = (error: unknown): void => reply({ type: "failed", error: errorLine(error) });
-  let count = 0;
+/** An engine may need a moment to notice that there is room. */
+const attemptsWithRoom = 10;
+const pauseMs = 200;
 
-  async function write(backend: StoreBackend, call: ScriptCall): Promise<void> {
-    const number = count++;
-    if (call.verb === "apply") await backend.apply(call.format, call.body);
-    else await backend.delete(call.ref);
-    reply({ type: "acknowledged", call: number });
+serveParent<WavesReply>(async ({ waves, withRoom }: WavesJob, { open, reply }) => {
+  let lastError: string | undefined;
+  const report = (error: unknown): void => {
+    lastError = errorLine(error);
+    reply({ type: "failed", error: lastError });
+  };
+  const calls = [...waves.flat(), ...(withRoom ?? [])];
+
+  /** Returns whether the write was acknowledged. */
+  async function write(backend: StoreBackend, call: ScriptCall): Promise<boolean> {
+    try {
+      if (call.verb === "apply") await backend.apply(call.format, call.body);
+      else await backend.delete(call.ref);
+    } catch (error) {
+      report(error);
+      return false;
+    }
+    reply({ type: "acknowledged", call: calls.indexOf(call) });
+    return true;
   }
 
   async function use(some: Waves): Promise<void> {
     const backend = await open();
     reply({ type: "opened" });
-    for (const wave of some)
-      await Promise.all(wave.map((call) => write(backend, call).catch(report)));
+    for (const wave of some) await Promise.all(wave.map((call) => write(backend, call)));
     await backend.close();
   }
 
-  await use(waves).catch(report);
-  // An open may compact what the writes have left.
-  await use([]).catch(report);
+  /** The store stays open, because a `close` could repair its files from memory. */
+  async function useUntilRoom(later: readonly ScriptCall[]): Promise<void> {
+    const backend = await open();
+    reply({ type: "opened" });
+    for (const call of waves.flat()) if (!(await write(backend, call))) break;
+    if (lastError === undefined) return;
+    if (!liftFileSizeLimit()) return reply({ type: "room", room: { isLifted: false } });
+    reply({ type: "room", room: { isLifted: true } });
+    let failures = 0;
+    for (const call of later) {
+      while (!(await write(backend, call))) {
+        if (backend.diagnostics().state === "failed") return;
+        if (++failures === attemptsWithRoom)
+          return reply({ type: "room", room: { isLifted: true, refusal: lastError } });
+        await sleep(pauseMs);
+      }
+    }
+  }
+
+  if (withRoom === undefined) {
+    await use(waves).catch(report);
+    // An open may compact what the writes have left.
+    await use([]).catch(report);
+  } else await useUntilRoom(withRoom).catch(report);
   reply({ type: "done" });
 });

@@ -6,11 +6,14 @@ import type { HistoryEntry } from "./history-entry.ts";
 
 /** What `createBackend` reports about a driver's change stream. Other backends report nothing. */
 export interface FeedDiagnostics {
+  readonly following?: boolean;
   /** How often the stream was behind `sync` and delivered nothing. */
   readonly stalls?: number;
   /** How often a gap made the SDK load the store again, and the reason for the last one. */
   readonly reloads?: number;
   readonly lastGap?: string;
+  /** Set while each reload ends in a gap at the same position. */
+  readonly repeatedGaps?: number;
   /** Names a position that a write returned and the stream left out. */
   readonly unyielded?: string;
   readonly ignoredAbort?: boolean;

@@ -50,6 +50,10 @@ export interface WritePosition {
 
 /** @throws BackendError `internal` if `position` is missing or `previous` is not lower. */
 export function checkWritePosition(written: Written | void, method: WriteMethod): WritePosition {
+  if ((written as unknown) === "conflict") {
+    const reason = `driver.${method.name} returned "conflict": throw a BackendError with that code`;
+    throw new BackendError("internal", reason);
+  }
   const position = checkPosition(written?.position, method.name);
   const previous = written?.previous;
   if (previous === undefined || checkPosition(previous, method.name) < position)

@@ -48,4 +48,6 @@ export interface StreamStatus extends StreamIncidents {
   readonly ignoredAbort?: true;
   /** How often the stream was behind the system and delivered nothing. Omitted if never. */
   readonly stalls?: number;
+  /** How many reloads in a row have ended in a gap at the same position, while that goes on. */
+  readonly repeatedGaps?: number;
 }

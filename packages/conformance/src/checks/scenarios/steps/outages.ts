@@ -6,6 +6,7 @@ import { feedOf } from "../../../stores/history/fault-judge.ts";
 import { isBrokenConnection, retryUntilRecovered } from "../../outages.ts";
 import { failIfStuck, isRefusal, RecoveryAttempts } from "../../stuck-handle.ts";
 import { restores } from "../../fixtures/snapshot-capabilities.ts";
+import { aiming } from "../../../stores/relay/relay.ts";
 import { settleWithin } from "../../../stores/timing/deadline.ts";
 import { nextTurn } from "../../../stores/timing/next-turn.ts";
 import {
@@ -208,7 +209,8 @@ export function disconnectWhileIdle({
     scenario.record(
       `break the connection for ${outageMs} ms; another client writes ${writes} the outage; wait for the watches before any call; then list`,
     );
-    await whileDisconnected(scenario, async () => {
+    const interrupt = outageMs === 0 && writes === "during" ? whileReconnecting : whileDisconnected;
+    await interrupt(scenario, async () => {
       // In steps, because a client cannot retry while another check blocks the process.
       await wait(0);
       for (let left = outageMs; left > 0; left -= 100) await wait(Math.min(left, 100));
@@ -262,6 +264,24 @@ async function whileDisconnected(scenario: Scenario, action: () => Promise<void>
     await action();
   } finally {
     await reconnect?.();
+  }
+}
+
+/**
+ * Cuts the connections, and lets new ones wait for the action. A refused attempt would make the
+ * driver throw, and the SDK's new stream would hide what the driver's own reconnect has missed.
+ */
+async function whileReconnecting(scenario: Scenario, action: () => Promise<void>): Promise<void> {
+  const relay = aiming(scenario.instance.relay);
+  if (relay === undefined) return await whileDisconnected(scenario, action);
+  scenario.instance.recordFault("all connections are cut, and new ones are answered late");
+  relay.cut();
+  relay.pause();
+  try {
+    await scenario.renewExternalWriter();
+    await action();
+  } finally {
+    await relay.release();
   }
 }
 

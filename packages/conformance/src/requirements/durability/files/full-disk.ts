@@ -1,11 +1,12 @@
-/** DUR-028: what a store does when the disk refuses its writes, or takes only a part of them. */
+/** DUR-028 and DUR-029: what a store does when the disk refuses its writes, and afterwards. */
 
 import { fail } from "../../../checks/assertions.ts";
 import { leastBodyBytes } from "../../../checks/fixtures/fixtures.ts";
 import { assertStillWorks } from "../../../checks/still-works.ts";
 import { isQuick } from "../../../stores/check-settings.ts";
 import type { Context } from "../../../stores/context.ts";
-import { writeUnderLimit } from "../../../stores/files/write-waves.ts";
+import { type Room, type WavesResult, writeUnderLimit } from "../../../stores/files/write-waves.ts";
+import type { ScriptCall } from "../../../stores/kill/script.ts";
 import { callOf, type OwnWrite } from "../killed.ts";
 import { afterWrite, type State } from "../store-state.ts";
 import {
@@ -20,44 +21,107 @@ import {
 /** Enough to pass the limit of a small store's files, even if the engine compresses it. */
 const maxLargeBytes = 2 ** 20;
 
-export async function fullDiskLosesNothing(context: Context): Promise<void> {
-  const filled = await fillStore(context);
-  const largest = Math.max(...[...filled.image.values()].map(({ bytes }) => bytes.length));
-  const valueBytes = longValue(context, 0).length;
-  // Under this limit, a few writes fit.
-  let hasReachedLimit = await checkLimit(context, filled, largest + 1.5 * valueBytes);
-  // Under this one, a file of many resources cannot be copied, as a compaction would.
-  if (!hasReachedLimit || largest > 2 * valueBytes)
-    hasReachedLimit = (await checkLimit(context, filled, largest / 2)) || hasReachedLimit;
-  if (!hasReachedLimit)
-    context.notApplicable("no write reached a limit on file size under which the subject loads");
+/** What a child process writes, and how large its files may grow. */
+interface Plan {
+  readonly limit: number;
+  readonly waves: readonly (readonly OwnWrite[])[];
+  /** The writes that follow the first refusal, once the limit is lifted. */
+  readonly withRoom?: readonly OwnWrite[];
 }
 
-/** Returns whether the limit had any effect. */
-async function checkLimit(
-  context: Context,
-  { store, state, image }: FilledStore,
-  bytes: number,
-): Promise<boolean> {
-  const limit = Math.ceil(bytes / 512) * 512;
-  const waves = wavesOf(context, limit);
-  const calls = waves.map((wave) => wave.map((write) => callOf(store.backend, write)));
+/** No resource is written twice in a plan. Applies can be repeated after an unknown outcome. */
+const writesWithRoom: readonly OwnWrite[] = [
+  { verb: "apply", name: "added-with-room", value: "small" },
+  { verb: "apply", name: "kept-0", value: "small" },
+];
+
+const noLimitReached = "no write reached a limit on file size under which the subject loads";
+
+export async function fullDiskLosesNothing(context: Context): Promise<void> {
+  const filled = await fillStore(context);
+  const [roomy, tight] = limitsOf(context, filled);
+  const reachesLimit = async (limit: number): Promise<boolean> => {
+    const result = await checkPlan(context, filled, { limit, waves: wavesOf(context, limit) });
+    return result?.refusal !== undefined;
+  };
+  const reached = (await reachesLimit(roomy)) ? [roomy] : [];
+  const hasLargeFile = largestFile(filled) > 2 * longValue(context, 0).length;
+  if ((reached.length === 0 || hasLargeFile) && (await reachesLimit(tight))) reached.push(tight);
+  if (reached[0] === undefined) context.notApplicable(noLimitReached);
+
+  const result = await checkPlan(context, filled, planWithRoom(context, reached[0]));
+  if (result?.room?.isLifted !== true)
+    context.note(`a disk that gets room again was not tested: ${whyNoRoom(result?.room)}`);
+}
+
+export async function writesResumeWithRoom(context: Context): Promise<void> {
+  const filled = await fillStore(context);
+  let room: Room | undefined;
+  for (const limit of limitsOf(context, filled))
+    room ??= (await runPlan(filled, planWithRoom(context, limit)))?.room;
+  if (room?.isLifted !== true) context.notApplicable(whyNoRoom(room));
+  if (room.refusal !== undefined)
+    fail(
+      `a full disk had room again, but the store went on refusing writes, and its state was not "failed": ${withoutMark(filled.store, room.refusal)}`,
+    );
+}
+
+function whyNoRoom(room: Room | undefined): string {
+  return room === undefined
+    ? "no open store rejected a write at a limit on file size"
+    : "lifting a limit on file size needs Linux and prlimit";
+}
+
+/** Under the first limit, a few writes fit. Under the second, the largest file cannot be copied. */
+function limitsOf(context: Context, filled: FilledStore): readonly [number, number] {
+  const largest = largestFile(filled);
+  const inBlocks = (bytes: number): number => Math.ceil(bytes / 512) * 512;
+  return [inBlocks(largest + 1.5 * longValue(context, 0).length), inBlocks(largest / 2)];
+}
+
+function largestFile({ image }: FilledStore): number {
+  return Math.max(...[...image.values()].map(({ bytes }) => bytes.length));
+}
+
+function planWithRoom(context: Context, limit: number): Plan {
+  const waves = wavesOf(context, limit).filter(([write]) => write?.verb === "apply");
+  return { limit, waves, withRoom: writesWithRoom };
+}
+
+async function runPlan(
+  { store, image }: FilledStore,
+  { limit, waves, withRoom }: Plan,
+): Promise<WavesResult | undefined> {
+  const callsOf = (writes: readonly OwnWrite[]): ScriptCall[] =>
+    writes.map((write) => callOf(store.backend, write));
+  const job = { waves: waves.map(callsOf), withRoom: withRoom && callsOf(withRoom) };
   await store.replaceFiles(image, "as before the child process");
-  const result = await writeUnderLimit(store, calls, limit);
-  if (result === undefined) return false;
+  return await writeUnderLimit(store, job, limit);
+}
+
+/** Runs the plan, and fails unless the store then opens with every acknowledged write. */
+async function checkPlan(
+  context: Context,
+  filled: FilledStore,
+  plan: Plan,
+): Promise<WavesResult | undefined> {
+  const { store, state } = filled;
+  const result = await runPlan(filled, plan);
+  if (result === undefined) return undefined;
 
   const sign = result.refusal === undefined ? "no call failed" : result.refusal;
-  const when = `a process wrote while no file could grow beyond ${limit} bytes, as on a full disk`;
+  const sequel = result.room?.isLifted ? ", wrote on when there was room, and was killed" : "";
+  const when = `a process wrote while no file could grow beyond ${plan.limit} bytes, as on a full disk${sequel}`;
   const found = await stateAfterChild(context, store, when);
   // A write that was not acknowledged may have happened.
-  const happened = waves.flat().filter((write, call) => {
+  const happened = [...plan.waves.flat(), ...(plan.withRoom ?? [])].filter((write, call) => {
     const value = write.verb === "apply" ? write.value : undefined;
     return result.acknowledged.has(call) || found.get(write.name) === value;
   });
   const loss = lossIn(found, happened.reduce<State>(afterWrite, state));
   if (loss !== undefined) fail(`${when}: ${loss} (${withoutMark(store, sign)})`);
   await assertStillWorks(store, when);
-  return result.refusal !== undefined;
+  return result;
 }
 
 /** Writes that fit and writes that cannot, alone and together. Each has a resource of its own. */

@@ -3,11 +3,11 @@
 import { withOwnStores } from "../../../stores/context.ts";
 import { hasProcessGroups } from "../../../subject/program/process-signals.ts";
 import { allOf, condition } from "../../applicability.ts";
-import { durabilityMust } from "../../chapters.ts";
+import { durabilityMust, durabilityShould } from "../../chapters.ts";
 import { hasHook, hasSource } from "../../conditions.ts";
 import type { Requirement } from "../../requirement.ts";
 import { damageIsNotMadeWorse } from "./damaged-files.ts";
-import { fullDiskLosesNothing } from "./full-disk.ts";
+import { fullDiskLosesNothing, writesResumeWithRoom } from "./full-disk.ts";
 import { killsLoseNothing } from "./kills.ts";
 
 const mayHaveFiles = allOf(
@@ -43,12 +43,23 @@ export const fileRequirements: readonly Requirement[] = [
   durabilityMust({
     id: "DUR-028",
     title:
-      "After the disk has refused writes or cut them short, a store opens with every acknowledged write. A write that failed has happened completely or not at all.",
+      "After the disk has refused writes or cut them short, a store opens with every acknowledged write, including those made once there was room again. A write that failed has happened completely or not at all.",
     why: "Disks and quotas fill up. A store that takes a short write for a whole one replaces good data with half a file.",
-    fix: "Let every error of a write reach the caller. `write` may take fewer bytes than it was given, so use `writeFile`, or `replaceFile` from `@engenho/sdk/files`. Rename a file into place only when it is complete, and cut a failed append off again.",
+    fix: "Let every error of a write reach the caller. `write` may take fewer bytes than it was given, so use `writeFile`, or `replaceFile` from `@engenho/sdk/files`. Rename a file into place only when it is complete, and cut a failed append off again. If you cannot, throw `StoreFailedError`, so that no write lands behind it.",
     cost: "slow",
     reliesOn: ["CORE-100", "DUR-001", "DUR-026"],
     appliesTo: mayHaveFiles,
     check: withOwnStores(fullDiskLosesNothing),
+  }),
+  durabilityShould({
+    id: "DUR-029",
+    title:
+      "When a full disk has room again, an open store takes writes again, or reports that it has failed.",
+    why: "A store that refuses every write and calls itself healthy is never restarted.",
+    fix: "Do not keep the error of one write for the next. If your engine refuses all writes until it is reopened, throw `StoreFailedError`.",
+    cost: "slow",
+    reliesOn: ["CORE-100"],
+    appliesTo: mayHaveFiles,
+    check: withOwnStores(writesResumeWithRoom),
   }),
 ];
