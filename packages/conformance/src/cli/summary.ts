@@ -5,7 +5,13 @@ import { type FailureGroup, groupFailures, plainHeading } from "../report/failur
 import { failureText } from "../report/failure-text.ts";
 import { gapsIn } from "../report/gaps.ts";
 import { replayCommand, wholeCommand } from "../report/replay-command.ts";
-import { describeSize, smallRunName, untestedLines } from "../report/run-size.ts";
+import {
+  describeSize,
+  isShipped,
+  smallRunName,
+  untestedLines,
+  weakenedLines,
+} from "../report/run-size.ts";
 import { explanationLines, shortTraceLines, traceLines } from "../report/trace-lines.ts";
 import {
   countWords,
@@ -47,6 +53,9 @@ export function summaryLines(report: Report, options: SummaryOptions): string[] 
     ...report.subjects.flatMap((subject) => findings(report, subject, paint)),
     "",
     ...table(report, options),
+    ...report.subjects.flatMap((subject) =>
+      weakenedLines(subject).map((line) => `${subject.name}: ${line}`),
+    ),
     ...report.subjects.flatMap((subject) => untested(report, subject, verbose)),
     ...(verbose ? [] : untestedSummary(report, reportPath)),
     ...report.subjects.flatMap(untestedFaults),
@@ -245,16 +254,16 @@ function untestedSummary(
   { subjects, environment }: Report,
   reportPath: string | undefined,
 ): string[] {
-  const hooks = new Set(
-    subjects.flatMap((subject) =>
-      (subject.missingHooks ?? []).filter((hook) => faultOf(hook, subject) === undefined),
-    ),
-  );
+  const hooksOf = (subject: SubjectReport): string[] =>
+    (subject.missingHooks ?? []).filter((hook) => faultOf(hook, subject) === undefined);
+  const hooks = new Set(subjects.filter((each) => !isShipped(each)).flatMap(hooksOf));
+  const isLimitedByAddress = subjects.filter(isShipped).flatMap(hooksOf).length > 0;
   const partial = subjects.flatMap(({ requirements }) => requirements).filter(({ notes }) => notes);
   const parts = [
     ...(hooks.size > 0
       ? [`Some cases were not tested, for lack of optional hooks: ${[...hooks].join("; ")}.`]
       : []),
+    ...(isLimitedByAddress ? ["Some cases cannot be tested by address."] : []),
     ...(partial.length > 0
       ? [`The run covered only a part of ${plural(partial.length, "requirement")}.`]
       : []),
@@ -283,7 +292,8 @@ function faultOf(hook: string, { capabilities }: SubjectReport): string | undefi
 function untestedFaults(subject: SubjectReport): string[] {
   return (subject.missingHooks ?? []).flatMap((hook) => {
     const fault = faultOf(hook, subject);
-    return fault === undefined ? [] : [`${subject.name}: ${fault}. Add the hook ${hook}.`];
+    const advice = isShipped(subject) ? "" : ` Add the hook ${hook}.`;
+    return fault === undefined ? [] : [`${subject.name}: ${fault}.${advice}`];
   });
 }
 
@@ -304,7 +314,9 @@ function runLimits(report: Report): string[] {
 /** A run that takes longer than this many minutes is slow. */
 const slowMinutes = { small: 2, whole: 10 };
 
-function speedAdvice(report: Report, { name, durationMs, capabilities }: SubjectReport): string[] {
+function speedAdvice(report: Report, subject: SubjectReport): string[] {
+  if (isShipped(subject)) return [];
+  const { name, durationMs, capabilities } = subject;
   const isSmall = smallRunName(report) !== undefined;
   const hasTimeBudget = !isSmall && report.settings?.scenarioSeconds !== undefined;
   const minutes = Math.floor(durationMs / 60_000);
