@@ -2,6 +2,7 @@
 
 import type { CallRecord } from "../../stores/driver-calls/call-record.ts";
 import type { StoreHistory } from "../../stores/history/call-history.ts";
+import { backendErrorIn } from "../../stores/history/fault-judge.ts";
 import { LimitError } from "../../stores/timing/result-timeout.ts";
 import { causeChain, errorLine } from "../../subject/error-line.ts";
 import { sourceOf } from "../../subject/subject-source.ts";
@@ -33,8 +34,10 @@ export function remarksOn(finding: Finding, store: StoreHistory): string[] {
     causeChain(error).some((each) => each instanceof LimitError && each.mayBeSlow) &&
     failed === undefined &&
     !keepsThrowing(store, message, failedMs);
+  const lastRejection = store.entries.findLast(({ isRejected }) => isRejected)?.result;
   const mayBackOff =
     !mayBeSlow &&
+    backendErrorIn(lastRejection)?.retryable === true &&
     causeChain(error).some((each) => each instanceof LimitError) &&
     calls.some(({ method }) => connectionFaults.has(method));
   return [

@@ -1,6 +1,7 @@
 /** Starts one of the suite's modules in another Node process. */
 
 import { type ChildProcess, type IOType, spawn } from "node:child_process";
+import { flushCompileCache } from "node:module";
 import type { Readable, Writable } from "node:stream";
 import { fileURLToPath } from "node:url";
 import { startDirectory } from "../../subject/start-directory.ts";
@@ -37,6 +38,8 @@ export function spawnNode<Request>(
   const [command, ...args] = [...wrapper, process.execPath, ...childNodeOptions(), path];
   const stdio: IOType[] = ["ignore", stdout, stderr, "pipe", "pipe"];
   if (hasCheckpoints) stdio.push("pipe");
+  // Node saves its compile cache only at the exit, so each child would compile the suite again.
+  flushCompileCache();
   const child = spawn(command, args, { stdio, detached: leadsGroup, cwd: startDirectory() });
   // Without free descriptors there are no pipes, and the process emits an error.
   const pipes = child.stdio as readonly unknown[] | undefined;
