@@ -7,12 +7,12 @@ import { loadBytes, type StoredBytes, storeBytes } from "./stored-bytes.ts";
 /** Paths relative to the root, with `/`, and what the files hold. */
 export type FileTree = Readonly<Record<string, StoredBytes>>;
 
-/** Reads every file below a directory except `_lock`, which holds a process id. */
+/** Reads every file below a directory except `_lock` and `.gitattributes`, which hold no data. */
 export function readTree(root: string): FileTree {
   const files = readdirSync(root, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
     .map((entry) => join(entry.parentPath, entry.name).slice(root.length + 1))
-    .filter((path) => path !== "_lock")
+    .filter((path) => path !== "_lock" && path !== ".gitattributes")
     .toSorted();
   return Object.fromEntries(
     files.map((path) => [path, storeBytes(readFileSync(join(root, path)))]),
