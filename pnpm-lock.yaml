@@ -309,6 +309,18 @@ importers:
         specifier: workspace:^
         version: link:../../packages/conformance
 
+  examples/etcd-log:
+    devDependencies:
+      '@engenho/conformance':
+        specifier: workspace:^
+        version: link:../../packages/conformance
+      '@engenho/sdk':
+        specifier: workspace:^
+        version: link:../../packages/sdk
+      '@engenho/testbed':
+        specifier: workspace:^
+        version: link:../../packages/testbed
+
   examples/kube-mirror:
     dependencies:
       '@engenho/backend-kube':

@@ -145,6 +145,7 @@ const projects: readonly TestProjectInlineConfiguration[] = [
   project("packages/backend-postgres", { setupFiles }),
   project("packages/testbed", { hookTimeout: 1_200_000 }),
   project("examples/custom-backend"),
+  project("examples/etcd-log", { env: unsynced }),
   project("examples/plain-backend"),
   project("examples/mysql", { testTimeout: hangsMs }),
   project("examples/opentelemetry"),

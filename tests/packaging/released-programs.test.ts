@@ -1,6 +1,6 @@
 /** Programs written for a release work with the current tarballs. */
 
-import { readdirSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -11,6 +11,7 @@ import {
   type Postgres,
   postgres,
   serverForTests,
+  startEtcd,
   startMysql,
   startPostgres,
 } from "@engenho/testbed";
@@ -157,8 +158,13 @@ test.for([...templates.values()])(
   async ({ release, template }, { skip }) => {
     const database = databases[template];
     if (template in databases && database === undefined) skip();
-    const address =
-      database?.address.replace(/^\w+/, "my-backend") ?? `my-backend:./${release}-${template}`;
+    // Until 0.3.0, this template had a driver for a directory.
+    const hasDriver = existsSync(releaseDirectory(`${release}/programs/${template}/driver.ts`));
+    const needsEtcd = template === "object-store" && !hasDriver;
+    if (needsEtcd && server === undefined) skip();
+    await using cluster = needsEtcd ? await startEtcd({ server: server! }) : undefined;
+    const url = cluster === undefined ? database?.address : `${cluster.endpoints[0]}/shop`;
+    const address = url?.replace(/^\w+/, "my-backend") ?? `my-backend:./${release}-${template}`;
     const program = "node_modules/@engenho/conformance/dist/cli/bin.js";
     const backend = `my-backend=./${release}/programs/${template}/plugin.ts`;
     const size = process.env["SOAK"] === "true" ? "--quick" : "--smoke";

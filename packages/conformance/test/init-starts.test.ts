@@ -1,4 +1,4 @@
-/** The shared stores that `conformance init --from` creates pass the suite as they are. */
+/** The shared store that `init --from log` creates passes the suite. Examples cover the others. */
 
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -11,14 +11,11 @@ const part = "/^(CORE-(00[1-5]|04[0-2]|061|10[02])|DUR-01[0-4]|EXT-0(0.|17)|CONC
 const size =
   process.env["SOAK"] === "true" ? [] : ["--no-full", "--scenario-seconds=1", "--filter", part];
 
-test.for([
-  { start: "log", uses: "withPolling(" },
-  { start: "object-store", uses: ": ObjectStore" },
-])("--from $start is conformant", { timeout: 0 }, async ({ start, uses }) => {
+test("--from log is conformant", { timeout: 0 }, async () => {
   const directory = mkdtempSync(join(tmpdir(), "init-test-"));
   onTestFinished(() => rmSync(directory, { recursive: true }));
-  expect((await runHere(["init", directory, "--name=shop", "--from", start])).status).toBe(0);
-  expect(readFileSync(join(directory, "src/driver.ts"), "utf8")).toContain(uses);
+  expect((await runHere(["init", directory, "--name=shop", "--from=log"])).status).toBe(0);
+  expect(readFileSync(join(directory, "src/driver.ts"), "utf8")).toContain("withPolling(");
   const scope = join(directory, "node_modules/@engenho");
   mkdirSync(scope, { recursive: true });
   for (const name of ["sdk", "conformance"])

@@ -34,7 +34,7 @@ const recipes: Readonly<Record<string, Recipe>> = {
   "store of the log template": filled("my-backend:ROOT/store.db"),
   "log that has passed a stray commit": {
     address: "my-backend:ROOT/objects",
-    program: "object-store",
+    program: "object-files",
     write: passStrayCommit,
   },
   mix: mixAfterMove(""),
@@ -92,7 +92,7 @@ function mixAfterMove(scheme: string): Recipe {
 /** The last commit is replaced under a running writer, whose next commit does not follow. */
 async function passStrayCommit(_: Open, root: string, programs: string): Promise<void> {
   const directory = join(root, "objects");
-  const { openObjects } = await import(join(programs, "object-store/driver.ts"));
+  const { openObjects } = await import(join(programs, "object-files/driver.ts"));
   // A handle that polls might notice the replacement before it writes.
   const open = (): Promise<StoreBackend> =>
     createObjectStoreBackend(openObjects(directory), { name: "objects", pollMs: Infinity });

@@ -64,6 +64,9 @@ function recordTemplates(programs: string): void {
   const templates = join(repository, "packages/conformance/templates");
   for (const source of globSync("*/src", { cwd: templates }))
     cpSync(join(templates, source), join(programs, dirname(source)), { recursive: true });
+  // The object-store template needs a server. Its predecessor writes the same log to files.
+  const inFiles = join(repository, "tests/released/009-1cbf1451/programs/object-store");
+  cpSync(inFiles, join(programs, "object-files"), { recursive: true });
 }
 
 function writeJson(path: string, value: object): void {

@@ -5,9 +5,10 @@ import { createOwnBackend } from "../backend/create-backend.ts";
 import { type BackendOptions, systemClock } from "../backend/index.ts";
 import { observed } from "../backend/observed.ts";
 import type { StoreBackend } from "../contract/index.ts";
+import { checkObjectStore } from "./check-server.ts";
 import { LogDriver } from "./log-driver.ts";
 import { positionOf } from "./log-state.ts";
-import type { ObjectStore } from "./object-store.ts";
+import type { ObjectStore, Watch } from "./object-store.ts";
 
 /** Options for {@link createObjectStoreBackend}. A plugin can pass on the options of its `open`. */
 export interface ObjectStoreOptions extends Omit<BackendOptions, "positions"> {
@@ -28,12 +29,15 @@ export interface ObjectStoreOptions extends Omit<BackendOptions, "positions"> {
    * within a day. A read-only handle does neither.
    */
   readonly purge?: boolean | undefined;
+  /**
+   * Its stream yields anything when an object may have been created, and the SDK then looks at
+   * once. Polling continues, so a lost or needless item does no harm. Default: only polling.
+   */
+  readonly watch?: Watch | undefined;
 }
 
 /** A private hook, through which the conformance suite calls the four methods directly. */
 const objectsKey = Symbol.for("engenho.backend.objectStore");
-
-const leastObjectBytes = 65_536;
 
 /**
  * Opens a shared, linearizable store with atomic restores. It keeps a log of numbered objects, and
@@ -51,10 +55,12 @@ export async function createObjectStoreBackend(
   objects: ObjectStore,
   options: ObjectStoreOptions,
 ): Promise<StoreBackend> {
-  const { create = true, readOnly = false, pollMs = 1_000, clock = systemClock } = options;
+  const { create = true, readOnly = false, pollMs = 1_000, clock = systemClock, watch } = options;
   try {
     checkObjectStore(objects);
     checkTimeout("pollMs", pollMs);
+    if (watch !== undefined && typeof watch !== "function")
+      throw new TypeError("options.watch must be a function");
   } catch (error) {
     await objects?.close?.();
     throw error;
@@ -62,7 +68,7 @@ export async function createObjectStoreBackend(
   const purge = options.purge === true;
   const slowsDown = options.pollMs === undefined;
   const store = observed("objects", objects);
-  const driver = new LogDriver(store, { create, readOnly, purge, pollMs, slowsDown, clock });
+  const driver = new LogDriver(store, { create, readOnly, purge, pollMs, slowsDown, watch, clock });
   const backend = await createOwnBackend(driver, {
     // Each poll already shows whether the system answers.
     idleSyncMs: Infinity,
@@ -71,16 +77,4 @@ export async function createObjectStoreBackend(
     positions: { of: positionOf },
   });
   return Object.defineProperty(backend, objectsKey, { value: store });
-}
-
-function checkObjectStore(objects: ObjectStore): void {
-  for (const method of ["list", "get", "create", "remove"] as const) {
-    if (typeof objects?.[method] !== "function")
-      throw new TypeError(`objects.${method} must be a function`);
-  }
-  const { maxObjectBytes = leastObjectBytes } = objects;
-  if (!Number.isSafeInteger(maxObjectBytes) || maxObjectBytes < leastObjectBytes)
-    throw new TypeError(
-      `objects.maxObjectBytes must be an integer of at least ${leastObjectBytes}`,
-    );
 }

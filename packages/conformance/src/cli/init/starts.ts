@@ -37,8 +37,9 @@ export const starts: readonly Start[] = [
   },
   {
     name: "object-store",
-    purpose: "a service like S3, which can create an object if its key is free",
-    sources: driverSources,
+    purpose: "a server that can create a key only if it is free, like etcd or NATS",
+    sources: { "src/plugin.ts": "four calls to etcd: replace them with your system's" },
+    server: "//127.0.0.1/demo",
   },
   { name: "log", purpose: "any other shared database with transactions", sources: driverSources },
   { name: "map", purpose: "a system that only one process uses at a time", sources: driverSources },
