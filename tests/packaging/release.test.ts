@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { type Publication, rehearseRelease } from "../../tools/release/rehearse-release.ts";
-import { numberedRecordings, packagesTreeOf } from "../../tools/release/recordings.ts";
+import { standardRecordings, packagesTreeOf } from "../../tools/release/recordings.ts";
 import { releaseBlockers } from "../../tools/release/release-blockers.ts";
 import { packPackages } from "../../tools/workspace/pack-packages.ts";
 import { type Manifest, readManifest } from "../../tools/workspace/published-packages.ts";
@@ -120,7 +120,7 @@ test("pending changesets and uncommitted changes block a release", async () => {
 });
 
 test("packages that differ from the newest recording block a release", async () => {
-  const recording = numberedRecordings(copy).at(-1)?.directory ?? "";
+  const recording = standardRecordings(copy).at(-1)?.directory ?? "";
   const blockersWith = async (packagesTree: string) => {
     await writeFile(join(recording, "release.json"), JSON.stringify({ packagesTree }));
     return (await releaseBlockers(copy)).join("\n");

@@ -16,7 +16,7 @@ import {
   startPostgres,
 } from "@engenho/testbed";
 import { afterAll, beforeAll, expect, inject, test } from "vitest";
-import { numberedRecordings } from "../../tools/release/recordings.ts";
+import { standardRecordings } from "../../tools/release/recordings.ts";
 import { runCommand } from "../run-command.ts";
 import {
   firstRelease,
@@ -87,7 +87,7 @@ test("every subcommand and option is there", { timeout }, async () => {
   }
 });
 
-test.for(releaseNames.filter((name) => name !== "first"))(
+test.for(releaseNames.filter((name) => name !== "001-c9df5b3a"))(
   "the %s release's flags are offered",
   { timeout },
   async (release) => {
@@ -117,12 +117,15 @@ test.for([
     [
       "sqlite:./shop.db",
       "--backend",
-      "sqlite=./third/programs/plugin.ts",
+      "sqlite=./003-1e87bca0/programs/plugin.ts",
       ...partWith("DUR-00[23]"),
     ],
   ],
-  ["subject", ["./third/programs/sqlite-subject.ts", "--filter", "/^(DUR|EXT)-/"]],
-  ["driver program", ["--exec", "python3 third/programs/driver.py", "--filter", "/-00[1-4]/"]],
+  ["subject", ["./003-1e87bca0/programs/sqlite-subject.ts", "--filter", "/^(DUR|EXT)-/"]],
+  [
+    "driver program",
+    ["--exec", "python3 003-1e87bca0/programs/driver.py", "--filter", "/-00[1-4]/"],
+  ],
 ] as const)("the third release's %s is conformant", { timeout }, async ([, args]) => {
   const program = "node_modules/@engenho/conformance/dist/cli/bin.js";
   await expectToRun("node", [program, ...args, ...quickMode]);
@@ -130,25 +133,29 @@ test.for([
 
 test("the fourth release's withPolling driver is conformant", { timeout }, async () => {
   const program = "node_modules/@engenho/conformance/dist/cli/bin.js";
-  const subject = ["sqlite:./polled.db", "--backend", "sqlite=./fourth/programs/plugin.ts"];
+  const subject = ["sqlite:./polled.db", "--backend", "sqlite=./004-1ba4795f/programs/plugin.ts"];
   await expectToRun("node", [program, ...subject, ...partWith("EXT-0(0.|17)"), ...quickMode]);
 });
 
 test("the fifth release's batchWrites driver is conformant", { timeout }, async () => {
   const program = "node_modules/@engenho/conformance/dist/cli/bin.js";
-  const subject = ["my-backend:./batched.db", "--backend", "my-backend=./fifth/programs/plugin.ts"];
+  const subject = [
+    "my-backend:./batched.db",
+    "--backend",
+    "my-backend=./005-a429b29b/programs/plugin.ts",
+  ];
   await expectToRun("node", [program, ...subject, ...partWith("CONC-0(01|13|17)"), ...quickMode]);
 });
 
 test("the fifth release's list of known failures still covers its bug", { timeout }, async () => {
   const program = "node_modules/@engenho/conformance/dist/cli/bin.js";
-  const args = readFileSync(releaseDirectory("fifth/data/known-failure.json"), "utf8");
-  await expectToRun("node", [program, "./fifth/programs/known-bug.ts", ...JSON.parse(args)]);
+  const args = readFileSync(releaseDirectory("005-a429b29b/data/known-failure.json"), "utf8");
+  await expectToRun("node", [program, "./005-a429b29b/programs/known-bug.ts", ...JSON.parse(args)]);
 });
 
 /** By content, so that a template which several releases share runs once. */
 const templates = new Map<string, { release: string; template: string }>();
-for (const { name: release, directory } of numberedRecordings(repository))
+for (const { name: release, directory } of standardRecordings(repository))
   for (const template of readdirSync(join(directory, "programs")))
     templates.set(contentOf(join(directory, "programs", template)), { release, template });
 

@@ -15,7 +15,7 @@ export function releaseDirectory(name: string): string {
 
 export const releaseNames: readonly string[] = allRecordings(repository).map(({ name }) => name);
 
-export const firstRelease: string = releaseDirectory("first");
+export const firstRelease: string = releaseDirectory("001-c9df5b3a");
 
 /**
  * Copies the released programs and the packages into a directory. Third-party packages are links

@@ -43,7 +43,7 @@ interface Root {
   readonly holds: readonly Held[];
 }
 
-const data = join(import.meta.dirname, "first/data");
+const data = join(import.meta.dirname, "001-c9df5b3a/data");
 const readData = (name: string) => JSON.parse(readFileSync(join(data, name), "utf8"));
 
 const bytesOf = (base64: string): Uint8Array => new Uint8Array(Buffer.from(base64, "base64"));

@@ -12,7 +12,7 @@ import { Client } from "../../packages/etcd-face/test/client.ts";
 import { directoryWith, expectSnapshot } from "./recorded-data.ts";
 
 const server = await serverForTests(postgres);
-const fifth = join(import.meta.dirname, "fifth");
+const fifth = join(import.meta.dirname, "005-a429b29b");
 const backends = [`my-backend=${fifth}/programs/plugin.ts`];
 const readRecord = (name: string) =>
   JSON.parse(gunzipSync(readFileSync(join(fifth, `data/${name}.json.gz`))).toString());

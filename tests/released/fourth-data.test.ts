@@ -9,10 +9,10 @@ import type { StoreBackend } from "@engenho/sdk";
 import { createObjectStoreBackend } from "@engenho/sdk/object-store";
 import { expect, test } from "vitest";
 import { Client } from "../../packages/etcd-face/test/client.ts";
-import { objectsIn } from "./fourth/programs/objects.ts";
+import { objectsIn } from "./004-1ba4795f/programs/objects.ts";
 import { directoryWith, expectSnapshot } from "./recorded-data.ts";
 
-const fourth = join(import.meta.dirname, "fourth");
+const fourth = join(import.meta.dirname, "004-1ba4795f");
 const readRecord = (name: string) =>
   JSON.parse(gunzipSync(readFileSync(join(fourth, `data/${name}.json.gz`))).toString());
 

@@ -1,12 +1,12 @@
-/** The current code opens the stores that each numbered release has written to files. */
+/** The current code opens the stores in files of each standard recording. */
 
 import { join } from "node:path";
 import { openStore } from "@engenho/cli";
 import { describe, expect, test } from "vitest";
-import { numberedRecordings } from "../../tools/release/recordings.ts";
+import { standardRecordings } from "../../tools/release/recordings.ts";
 import { directoryWith, expectWholeAndWritable, readData } from "./recorded-data.ts";
 
-const recordings = numberedRecordings(join(import.meta.dirname, "../.."));
+const recordings = standardRecordings(join(import.meta.dirname, "../.."));
 
 describe.for(recordings)("the release $name", ({ directory }) => {
   const stores = readData(directory, "files");

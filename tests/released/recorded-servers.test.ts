@@ -1,4 +1,4 @@
-/** The current code opens the tables that each numbered release has written to a server. */
+/** The current code opens the tables of each standard recording. */
 
 import { execFileSync } from "node:child_process";
 import { existsSync } from "node:fs";
@@ -8,7 +8,7 @@ import { createEtcdFace } from "@engenho/etcd-face";
 import { mysql, postgres, serverForTests, startMysql, startPostgres } from "@engenho/testbed";
 import { afterAll, assert, describe, expect, test } from "vitest";
 import { Client } from "../../packages/etcd-face/test/client.ts";
-import { numberedRecordings } from "../../tools/release/recordings.ts";
+import { standardRecordings } from "../../tools/release/recordings.ts";
 import { expectSnapshot, expectWholeAndWritable, readData } from "./recorded-data.ts";
 
 const repository = join(import.meta.dirname, "../..");
@@ -18,7 +18,7 @@ const postgresServer = await serverForTests(postgres);
 const tables = mysqlServer && (await startMysql(mysqlServer));
 afterAll(() => tables?.close());
 
-describe.for(numberedRecordings(repository))("the release $name", ({ directory }) => {
+describe.for(standardRecordings(repository))("the release $name", ({ directory }) => {
   test.skipIf(!mysqlServer)("its SQL tables open with its template and today's", async () => {
     const { dump, snapshot } = readData(directory, "sql");
     assert(tables);
@@ -49,7 +49,7 @@ describe.for(numberedRecordings(repository))("the release $name", ({ directory }
   });
 });
 
-const withPostgresTemplate = numberedRecordings(repository).filter(({ directory }) =>
+const withPostgresTemplate = standardRecordings(repository).filter(({ directory }) =>
   existsSync(join(directory, "programs/postgres")),
 );
 

@@ -20,7 +20,7 @@ import { runCommand } from "../run-command.ts";
 
 type Files = Record<string, { link: string } | { mode: number; modified: number; bytes: string }>;
 
-const data = join(import.meta.dirname, "second/data");
+const data = join(import.meta.dirname, "002-fea0000e/data");
 const readRecord = (name: string) =>
   JSON.parse(fs.readFileSync(join(data, `${name}.json`), "utf8"));
 

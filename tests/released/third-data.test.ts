@@ -8,7 +8,7 @@ import { createInMemoryBackend } from "@engenho/sdk";
 import { expect, onTestFinished, test } from "vitest";
 import { directoryWith, expectShown, expectSnapshot } from "./recorded-data.ts";
 
-const third = join(import.meta.dirname, "third");
+const third = join(import.meta.dirname, "003-1e87bca0");
 const backends = [`sqlite=${third}/programs/plugin.ts`, `py=${third}/programs/driver.py`];
 const readRecord = (name: string) =>
   JSON.parse(readFileSync(join(third, `data/${name}.json`), "utf8"));

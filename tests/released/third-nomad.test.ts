@@ -9,7 +9,7 @@ import { expect, test } from "vitest";
 
 const server = await serverForTests(nomad);
 const { versions, lock, snapshot } = JSON.parse(
-  readFileSync(join(import.meta.dirname, "third/nomad/data.json"), "utf8"),
+  readFileSync(join(import.meta.dirname, "003-1e87bca0/nomad/data.json"), "utf8"),
 );
 
 test.skipIf(server === undefined)(

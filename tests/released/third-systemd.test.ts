@@ -13,7 +13,7 @@ if (problem !== undefined && process.env["CI"] === "true") throw new Error(probl
 if (problem !== undefined) console.warn(`testbed: SKIPPED systemd: ${problem}`);
 
 const { files, units, pods } = JSON.parse(
-  fs.readFileSync(join(import.meta.dirname, "third/systemd/data.json"), "utf8"),
+  fs.readFileSync(join(import.meta.dirname, "003-1e87bca0/systemd/data.json"), "utf8"),
 );
 
 const enabled = ["limited", "plain", "worker@mail", "report.timer", "default_web"];

@@ -21,7 +21,7 @@ export interface Recording {
   readonly directory: string;
 }
 
-/** Returns every recording, including those that are older than the recorder. */
+/** Returns every recording, including those that are older than the recorder. Oldest first. */
 export function allRecordings(repository: string): readonly Recording[] {
   const parent = join(repository, "tests/released");
   return readdirSync(parent)
@@ -31,17 +31,19 @@ export function allRecordings(repository: string): readonly Recording[] {
 }
 
 /** Returns those that the recorder has written, which all have the same layout. Oldest first. */
-export function numberedRecordings(repository: string): readonly Recording[] {
-  return allRecordings(repository).filter(({ name }) => /^\d+-/.test(name));
+export function standardRecordings(repository: string): readonly Recording[] {
+  return allRecordings(repository).filter(({ directory }) =>
+    existsSync(join(directory, "release.json")),
+  );
 }
 
 export function newestRelease(repository: string): Release | undefined {
-  const newest = numberedRecordings(repository).at(-1);
+  const newest = standardRecordings(repository).at(-1);
   return newest && releaseOf(newest);
 }
 
 export function recordingOfVersion(repository: string, version: string): Recording | undefined {
-  return numberedRecordings(repository).find((one) => releaseOf(one).version === version);
+  return standardRecordings(repository).find((one) => releaseOf(one).version === version);
 }
 
 function releaseOf({ directory }: Recording): Release {
