@@ -71,6 +71,7 @@ const namesByFolder: Readonly<Record<string, readonly string[]>> = {
     "interop",
     "jobs",
     "killed",
+    "leads-to-fix",
     "leaks",
     "leftovers",
     "lifecycle",

@@ -5,33 +5,20 @@ import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Report } from "@engenho/conformance";
-import { conformanceBin, suiteShare } from "@engenho/testbed";
+import { conformanceBin } from "@engenho/testbed";
 import { expect, onTestFinished, test } from "vitest";
 import { addressOf, backendFlags, environment, running } from "./server.ts";
 
-/** Each makes thousands of requests, so only the soak runs them, and uses large stores. */
-const longest = [
-  "CORE-056",
-  "CORE-101",
-  "CORE-106",
-  "WATCH-034",
-  "SNAP-015",
-  "SNAP-024",
-  "CONC-005",
-  "CONC-007",
-  "CONC-010",
-  "EXT-013",
-];
 const onBrokenConnections = ["CONC-014", "DUR-024", "EXT-015", "EXT-018", "EXT-019"];
+/**
+ * The four calls, opening, the hooks and other handles' writes. The rest tests the SDK's log, which
+ * the etcd example covers, so only the soak runs it here.
+ */
+const part = ["CORE-(00[1-5]|102|123)", "DUR-01[0-4]", "EXT-0(01|17)", ...onBrokenConnections];
 const size =
   process.env["SOAK"] === "true"
     ? []
-    : [
-        "--scenario-seconds=1",
-        "--no-full",
-        ...suiteShare(...onBrokenConnections),
-        ...longest.map((id) => `--skip=${id}`),
-      ];
+    : ["--scenario-seconds=1", "--no-full", "--filter", `/^(${part.join("|")})$/`];
 
 // The command has its own timeout for a store that makes no progress.
 test.skipIf(running === undefined)(
