@@ -9,6 +9,7 @@ import { loadSuite, suiteNames } from "./load-suites.ts";
 import { currentMachine } from "./machine.ts";
 import type { BenchReport, CaseResult, SuiteResult } from "./results.ts";
 import { runCase } from "./run-case.ts";
+import { withSummary } from "./summary.ts";
 import { barsLine, terminalTable } from "./table.ts";
 import { withResults } from "./write-benchmarks.ts";
 
@@ -70,10 +71,10 @@ async function run(names: readonly string[]): Promise<void> {
   writeFileSync("reports/bench.json", `${JSON.stringify(report, null, 2)}\n`);
   console.log(`${barsLine(suites)}. Report: reports/bench.json`);
   if (values.write) {
-    writeFileSync(
-      "bench/results.md",
-      withResults(readFileSync("bench/results.md", "utf8"), report),
-    );
+    const results = withResults(readFileSync("bench/results.md", "utf8"), report);
+    writeFileSync("bench/results.md", results);
+    const page = withSummary(readFileSync("docs/benchmarks.md", "utf8"), results);
+    writeFileSync("docs/benchmarks.md", page);
   }
 }
 

@@ -14,6 +14,7 @@ import { manifest, manifestBytes } from "../src/manifests.ts";
 import type { BenchReport } from "../src/results.ts";
 import { runCase } from "../src/run-case.ts";
 import { type Spread, spreadOf } from "../src/statistics.ts";
+import { withSummary } from "../src/summary.ts";
 import { withResults } from "../src/write-benchmarks.ts";
 
 /** Runs the command in a temporary directory, which receives the report. */
@@ -169,4 +170,24 @@ test("results replace the text between their suite's markers in bench/results.md
   expect(withResults(document, one).split("2001-02-03")).toHaveLength(2);
   expect(withResults(written, report)).toBe(written);
   expect(withResults("# Results\n", one)).toMatch(/^# Results\n\n## \S+\n\n<!-- results of /);
+});
+
+const page = readFileSync(join(import.meta.dirname, "../../docs/benchmarks.md"), "utf8");
+const tables = readFileSync(join(import.meta.dirname, "../results.md"), "utf8");
+
+test("docs/benchmarks.md has the figures of bench/results.md", () => {
+  const unformatted = (text: string): string => text.replaceAll(/([ -])\1+/g, "$1");
+  expect(unformatted(page)).toBe(unformatted(withSummary(page, tables)));
+});
+
+test("the summary counts and marks missed targets, and refuses results that lack a case", () => {
+  const allMet = withSummary(page, tables.replaceAll("MISSED", "met"));
+  expect(allMet).toMatch(/^0 of all \d+ targets are missed/m);
+  expect(allMet).not.toMatch(/\*\*\d/);
+  const allMissed = withSummary(page, tables.replaceAll(/ met(?= +\|)/g, " MISSED"));
+  expect(allMissed).toMatch(/^(\d+) of all \1 targets are missed/m);
+  expect(allMissed).toMatch(/CPU time to start \| kube-apiserver and etcd \| \*\*\d/);
+  expect(() => withSummary(page, tables.replace("start-up, memory", "renamed"))).toThrow(
+    'no ratio for "start-up, memory" of face',
+  );
 });

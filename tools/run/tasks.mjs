@@ -250,7 +250,7 @@ export const tasks = {
     [build],
     [bench(passedArguments)],
     passedArguments.includes("--write")
-      ? [{ name: "format", command: ["oxfmt", "bench/results.md"] }]
+      ? [{ name: "format", command: ["oxfmt", "bench/results.md", "docs/benchmarks.md"] }]
       : [],
   ],
   mutants: (passedArguments) => [[mutants(passedArguments)]],
