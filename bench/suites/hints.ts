@@ -2,8 +2,12 @@
 
 import { setTimeout as sleep } from "node:timers/promises";
 import type { StoreBackend } from "@engenho/sdk";
-import { createObjectStoreBackend, type ServerObjects } from "@engenho/sdk/object-store";
-import { etcd, serverForTests, startEtcd } from "@engenho/testbed";
+import {
+  createObjectStoreBackend,
+  type ObjectStore,
+  type ServerObjects,
+} from "@engenho/sdk/object-store";
+import { etcd, findServer, serverForTests, startEtcd } from "@engenho/testbed";
 import { plugin } from "../../examples/etcd-log/src/plugin.ts";
 import type { BenchCase, Contestant, Trial } from "../src/bench-case.ts";
 import { freshManifests } from "../src/fixtures.ts";
@@ -27,7 +31,7 @@ interface Handles {
 }
 
 async function start(hasWatch: boolean): Promise<Handles> {
-  const cluster = await startEtcd({ server: server! });
+  const cluster = await startEtcd({ server: await findServer(etcd) });
   const address = `${cluster.endpoints[0]?.replace("http", "etcd-log")}/shop`;
   const location = plugin.parse(address, { base: ".", environment: {} });
   const writer = await location.open({ create: true, defaultNamespace: "default" });
@@ -39,7 +43,7 @@ async function start(hasWatch: boolean): Promise<Handles> {
         onRequest?.();
         return request;
       }
-      const own: ServerObjects = {
+      const own: ObjectStore = {
         list: (after, signal) => counted(objects.list(after, signal)),
         get: (key, signal) => counted(objects.get(key, signal)),
         create: (key, bytes, signal) => counted(objects.create(key, bytes, signal)),

@@ -169,7 +169,7 @@ test.for([...templates.values()])(
     const hasDriver = existsSync(releaseDirectory(`${release}/programs/${template}/driver.ts`));
     const needsEtcd = template === "object-store" && !hasDriver;
     if (needsEtcd && server === undefined) skip();
-    await using cluster = needsEtcd ? await startEtcd({ server: server! }) : undefined;
+    await using cluster = needsEtcd && server ? await startEtcd({ server }) : undefined;
     const url = cluster === undefined ? database?.address : `${cluster.endpoints[0]}/shop`;
     const address = url?.replace(/^\w+/, "my-backend") ?? `my-backend:./${release}-${template}`;
     const program = "node_modules/@engenho/conformance/dist/cli/bin.js";

@@ -44,7 +44,7 @@ export const plugin: BackendPlugin = createObjectStorePlugin({
       },
       async watch(signal) {
         const create_request = { key: keyOf(""), range_end, filters: ["NODELETE"] };
-        return (await post("/watch", { create_request }, signal)).body!;
+        return (await post("/watch", { create_request }, signal)).body as ReadableStream;
       },
     };
   },

@@ -5,7 +5,7 @@ import { mkdtempSync, readFileSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Report } from "@engenho/conformance";
-import { conformanceBin, etcd, serverForTests, startEtcd } from "@engenho/testbed";
+import { conformanceBin, etcd, findServer, serverForTests, startEtcd } from "@engenho/testbed";
 import { expect, onTestFinished, test } from "vitest";
 
 const server = await serverForTests(etcd);
@@ -34,7 +34,7 @@ test.skipIf(server === undefined)(
     expect(pluginIn(directory)).toBe(pluginIn(example));
     symlinkSync(join(example, "node_modules"), join(directory, "node_modules"));
 
-    await using cluster = await startEtcd({ server: server! });
+    await using cluster = await startEtcd({ server: await findServer(etcd) });
     const size = process.env["SOAK"] === "true" ? "--no-full" : "--quick";
     const subject = join(directory, "conformance.ts");
     await expectToRun([subject, size, "--timeout=120", "--report", directory], {

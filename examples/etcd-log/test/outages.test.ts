@@ -1,6 +1,6 @@
 /** The example while its etcd is down. */
 
-import { etcd, serverForTests, startEtcd } from "@engenho/testbed";
+import { etcd, findServer, serverForTests, startEtcd } from "@engenho/testbed";
 import { expect, test } from "vitest";
 import { plugin } from "../src/plugin.ts";
 
@@ -10,7 +10,7 @@ const manifest = Buffer.from(
 );
 
 test.skipIf(server === undefined)("errors name their cause, and hints resume", async () => {
-  await using cluster = await startEtcd({ server: server! });
+  await using cluster = await startEtcd({ server: await findServer(etcd) });
   const address = `${cluster.endpoints[0]?.replace("http", "etcd-log")}/shop?poll=10m`;
   const open = (create: boolean) =>
     plugin.parse(address, { base: ".", environment: {} }).open({ create, defaultNamespace: "a" });

@@ -8,7 +8,8 @@ import type { StoreBackend } from "../contract/index.ts";
 import { checkObjectStore } from "./check-server.ts";
 import { LogDriver } from "./log-driver.ts";
 import { positionOf } from "./log-state.ts";
-import type { ObjectStore, Watch } from "./object-store.ts";
+import type { ServerObjects } from "./object-server.ts";
+import type { ObjectStore } from "./object-store.ts";
 
 /** Options for {@link createObjectStoreBackend}. A plugin can pass on the options of its `open`. */
 export interface ObjectStoreOptions extends Omit<BackendOptions, "positions"> {
@@ -29,11 +30,8 @@ export interface ObjectStoreOptions extends Omit<BackendOptions, "positions"> {
    * within a day. A read-only handle does neither.
    */
   readonly purge?: boolean | undefined;
-  /**
-   * Its stream yields anything when an object may have been created, and the SDK then looks at
-   * once. Polling continues, so a lost or needless item does no harm. Default: only polling.
-   */
-  readonly watch?: Watch | undefined;
+  /** Announces changes, like {@link ServerObjects.watch}. Default: only polling. */
+  readonly watch?: ServerObjects["watch"] | undefined;
 }
 
 /** A private hook, through which the conformance suite calls the four methods directly. */

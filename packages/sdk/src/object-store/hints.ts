@@ -2,9 +2,11 @@
 
 import { BackendError } from "../contract/index.ts";
 import { describeFailure } from "./client-errors.ts";
-import type { Watch } from "./object-store.ts";
+import type { ServerObjects } from "./object-server.ts";
 import type { Replica } from "./replica.ts";
 import type { Requests } from "./requests.ts";
+
+export type Watch = NonNullable<ServerObjects["watch"]>;
 
 /** The pause before a stream is opened again doubles, until a stream outlasts the longest pause. */
 const firstReopenMs = 250;
