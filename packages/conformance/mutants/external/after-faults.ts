@@ -8,7 +8,7 @@ import { revisionOf, type Transaction } from "../subjects/remote/server.ts";
 import { remote } from "../subjects/remote/subject.ts";
 
 /** Each one stalls a handle, and the sweeps break its connection hundreds of times. */
-const mostOwnReconnects = 4;
+const mostOwnReconnects = 6;
 
 export const afterFaultMutants: readonly Mutant[] = [
   {
@@ -83,7 +83,8 @@ export const afterFaultMutants: readonly Mutant[] = [
           },
         };
       },
-      { hasEndpoint: true, feedTimeoutMs: 1_000 },
+      // If a `sync` times out while the relay is paused, the SDK restarts the stream and hides the bug.
+      { hasEndpoint: true, feedTimeoutMs: 5_000 },
     ),
   },
   {

@@ -3,6 +3,7 @@
 import { fail } from "../../../checks/assertions.ts";
 import { leastBodyBytes } from "../../../checks/fixtures/fixtures.ts";
 import { assertStillWorks } from "../../../checks/still-works.ts";
+import { isWaived } from "../../../checks/waived-rules.ts";
 import { isQuick } from "../../../stores/check-settings.ts";
 import type { Context } from "../../../stores/context.ts";
 import { type Room, type WavesResult, writeUnderLimit } from "../../../stores/files/write-waves.ts";
@@ -35,6 +36,9 @@ const writesWithRoom: readonly OwnWrite[] = [
   { verb: "apply", name: "kept-0", value: "small" },
 ];
 
+/** That writes survive a kill, and that its lock does not. */
+const killRules = ["DUR-001", "DUR-002"];
+
 const noLimitReached = "no write reached a limit on file size under which the subject loads";
 
 export async function fullDiskLosesNothing(context: Context): Promise<void> {
@@ -49,9 +53,11 @@ export async function fullDiskLosesNothing(context: Context): Promise<void> {
   if ((reached.length === 0 || hasLargeFile) && (await reachesLimit(tight))) reached.push(tight);
   if (reached[0] === undefined) context.notApplicable(noLimitReached);
 
+  const untested = "a disk that gets room again was not tested";
+  const waived = killRules.find((id) => isWaived(id));
+  if (waived !== undefined) return context.note(`${untested}: that needs a kill, like ${waived}`);
   const result = await checkPlan(context, filled, planWithRoom(context, reached[0]));
-  if (result?.room?.isLifted !== true)
-    context.note(`a disk that gets room again was not tested: ${whyNoRoom(result?.room)}`);
+  if (result?.room?.isLifted !== true) context.note(`${untested}: ${whyNoRoom(result?.room)}`);
 }
 
 export async function writesResumeWithRoom(context: Context): Promise<void> {
