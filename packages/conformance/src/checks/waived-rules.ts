@@ -2,7 +2,7 @@
 
 import { currentScope } from "../stores/leaks/requirement-scope.ts";
 
-export const waivableRules = ["CORE-017", "CORE-120", "DUR-002", "EXT-014"] as const;
+export const waivableRules = ["CORE-017", "CORE-120", "DUR-001", "DUR-002", "EXT-014"] as const;
 
 /**
  * Whether the user skips or lists this rule. Other checks then leave a lock's rule out, because

@@ -37,7 +37,7 @@ const writesWithRoom: readonly OwnWrite[] = [
 ];
 
 /** That writes survive a kill, and that its lock does not. */
-const killRules = ["DUR-001", "DUR-002"];
+const killRules = ["DUR-001", "DUR-002"] as const;
 
 const noLimitReached = "no write reached a limit on file size under which the subject loads";
 
