@@ -63,10 +63,14 @@ export async function main(args: readonly string[], output: Terminal): Promise<E
   const command = commands.find((one) => one.name === name);
   try {
     if (name === "--help" || name === "-h" || name === "help") {
-      const { values, positionals } = parseOptions(rest, {
-        backend: backendOption,
-        help: helpOption,
-      });
+      const { values, positionals } = parseOptions(
+        rest,
+        {
+          backend: backendOption,
+          help: helpOption,
+        },
+        terminal,
+      );
       if (positionals[0] !== undefined) return await main([positionals[0], "--help"], output);
       terminal.print(await overview(withBackends(terminal, values)));
       return 0;
@@ -81,7 +85,7 @@ export async function main(args: readonly string[], output: Terminal): Promise<E
       return 0;
     }
     const options = { ...command.options, backend: backendOption, help: helpOption };
-    const parsed = parseOptions(rest, options);
+    const parsed = parseOptions(rest, options, terminal);
     if (parsed.values["help"] === true) {
       terminal.print(helpOf({ ...command, options }));
       return 0;

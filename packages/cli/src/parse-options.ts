@@ -1,22 +1,29 @@
 /** Splits a command's arguments into options and values. */
 
 import { parseArgs } from "node:util";
-import { type Command, type Options, UsageError } from "./command.ts";
+import { type Command, type Options, type Terminal, UsageError } from "./command.ts";
 
-/** @throws UsageError, also if an option that takes one value is given two different ones. */
+/**
+ * An option that takes one value keeps the last, so that a user can override an alias.
+ *
+ * @throws UsageError
+ */
 export function parseOptions(
   args: readonly string[],
   options: Command["options"],
+  terminal: Terminal,
 ): { readonly values: Options; readonly positionals: readonly string[] } {
   try {
     const parsed = parseArgs({ args: [...args], options, allowPositionals: true, tokens: true });
     const values: Options = parsed.values;
-    // By itself, parseArgs keeps the last value and drops the others.
+    const overridden = new Set<string>();
     for (const token of parsed.tokens) {
-      if (token.kind !== "option" || token.value === undefined) continue;
-      if (options[token.name]?.multiple !== true && token.value !== values[token.name])
-        throw new Error(`--${token.name} is given twice with different values: give it once`);
+      if (token.kind !== "option" || options[token.name]?.multiple === true) continue;
+      if (token.value !== undefined && token.value !== values[token.name])
+        overridden.add(token.name);
     }
+    for (const name of overridden)
+      terminal.log(`warning: --${name} is repeated, and only its last value counts`);
     return parsed;
   } catch (error) {
     throw new UsageError((error as Error).message.split(". ")[0], { cause: error });

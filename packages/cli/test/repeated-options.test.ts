@@ -3,13 +3,17 @@
 import { expect, test } from "vitest";
 import { configMap, engenho, storeWith } from "./support.ts";
 
-test.each([
-  ["--store", ["get", "cm", "-s", "memory:", "--store=./other"]],
-  ["--namespace", ["delete", "cm", "a", "-s", "memory:", "-n", "one", "-ntwo"]],
-  ["--port", ["serve", "memory:", "-p", "0", "--port", "1"]],
-])("a second value of %s is refused", async (option, args) => {
-  const stderr = expect.stringContaining(`${option} is given twice`);
-  expect(await engenho(...args)).toMatchObject({ status: 2, stderr });
+test("the last value of an option counts, with a warning", async () => {
+  const store = await storeWith(configMap("one"));
+  expect(
+    await engenho("get", "cm", "-s", "memory:", "-oyaml", `--store=${store}`, "-o", "name"),
+  ).toEqual({
+    status: 0,
+    stdout: "configmap/one",
+    stderr: ["store", "output"]
+      .map((name) => `warning: --${name} is repeated, and only its last value counts`)
+      .join("\n"),
+  });
 });
 
 test("selectors are joined, and an equal value may be repeated", async () => {
@@ -17,5 +21,5 @@ test("selectors are joined, and an equal value may be repeated", async () => {
     configMap("both, labels: { a: x, b: x }") + configMap("last, labels: { b: x }"),
   );
   const args = ["get", "cm", "-l", "a=x", "-l", "b=x", "-o", "name", "-o", "name", "-s", store];
-  expect(await engenho(...args)).toMatchObject({ status: 0, stdout: "configmap/both" });
+  expect(await engenho(...args)).toMatchObject({ status: 0, stdout: "configmap/both", stderr: "" });
 });
