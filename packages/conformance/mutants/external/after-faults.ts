@@ -83,7 +83,7 @@ export const afterFaultMutants: readonly Mutant[] = [
           },
         };
       },
-      // If a `sync` times out while the relay is paused, the SDK restarts the stream and hides the bug.
+      // A `sync` that times out in the pause makes the SDK restart the stream, which hides the bug.
       { hasEndpoint: true, feedTimeoutMs: 5_000 },
     ),
   },

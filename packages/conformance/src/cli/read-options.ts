@@ -33,7 +33,7 @@ function overriddenOptions(args: readonly string[], options: ParseArgsOptionsCon
     .map(([name]) => name);
 }
 
-/** One filter that selects all that these do. Throws a UsageError if one of several finds nothing. */
+/** One filter for all that these select. Throws a UsageError if one of several finds nothing. */
 export function joinFilters(filters: readonly string[] = []): string | undefined {
   if (filters.length <= 1) return filters[0];
   const ids = filters.flatMap((filter) => {

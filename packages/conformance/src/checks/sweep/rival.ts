@@ -1,4 +1,4 @@
-/** Lets a second handle write while the first one reconnects in the middle of a conditional write. */
+/** Lets a second handle write while the first one reconnects during a conditional write. */
 
 import type { StoreBackend, WriteOptions } from "@engenho/sdk";
 import { isQuick } from "../../stores/check-settings.ts";
