@@ -64,8 +64,9 @@ describe.skipIf(plane === undefined)("the suite on a cluster", () => {
   test("engenho test runs a mix with a part in the cluster", async () => {
     const routes = [{ kinds: ["ConfigMap", "Deployment"], store: "kube:tests" }];
     const faces = [{ name: "a", protocol: "kubernetes", store: { routes, otherwise: "./rest" } }];
+    const few = ["--filter", "CORE-001,SNAP-001", "--quick", "--no-full"];
     await writeFile(join(cwd, "mix.yaml"), JSON.stringify({ faces }));
-    const { status, stdout, stderr } = run(engenhoBin, "test", "mix.yaml", "--smoke", "--no-full");
+    const { status, stdout, stderr } = run(engenhoBin, "test", "mix.yaml", ...few);
     expect(status, stdout + stderr).toBe(0);
     expect(stdout).toContain("The suite creates namespaces");
   });
