@@ -65,3 +65,10 @@ test.each([[["apply"]], [["delete", "apply"]]])(
     expect(await names("widgets", store)).toBe("widget.example.com/w");
   },
 );
+
+test("a store that reloads without end is a problem at its own address too", async () => {
+  const backend = `gaps=${import.meta.dirname}/fixtures/endless-gaps.ts`;
+  const { status, stdout } = await engenho("doctor", "gaps:", "--backend", backend);
+  expect(stdout).toMatch(/^problem .*reloaded again and again/m);
+  expect(status).toBe(3);
+});

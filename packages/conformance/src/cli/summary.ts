@@ -292,7 +292,7 @@ function faultOf(hook: string, { capabilities }: SubjectReport): string | undefi
 function untestedFaults(subject: SubjectReport): string[] {
   return (subject.missingHooks ?? []).flatMap((hook) => {
     const fault = faultOf(hook, subject);
-    const advice = isShipped(subject) ? "" : ` Add the hook ${hook}.`;
+    const advice = isShipped(subject) ? "" : ` Add the hook ${hook}: see docs/hooks.md.`;
     return fault === undefined ? [] : [`${subject.name}: ${fault}.${advice}`];
   });
 }

@@ -1,0 +1,33 @@
+/** Gives the change streams of a store that has just opened the time to show their problems. */
+
+import { setTimeout as sleep } from "node:timers/promises";
+import type { Diagnostics, StoreBackend } from "@engenho/sdk";
+import { diagnosticLines } from "./store-reader.ts";
+
+/** etcd takes up to 100 ms to tell a new watch that its start has been compacted. */
+const lookMs = 300;
+const mostLooks = 20;
+
+/** Resolves once no stream has reloaded for a moment, or the store reports a problem. */
+export async function settleStreams(store: Pick<StoreBackend, "diagnostics">): Promise<void> {
+  for (let looks = 0; looks < mostLooks; looks++) {
+    const before = streamsOf(store.diagnostics());
+    if (before.length === 0) return;
+    await sleep(lookMs);
+    const diagnostics = store.diagnostics();
+    if (diagnosticLines(diagnostics, "problems").length > 0) return;
+    const isQuiet = ({ following, reloads }: Stream, index: number): boolean =>
+      following === true && reloads === before[index]?.reloads;
+    if (streamsOf(diagnostics).every(isQuiet)) return;
+  }
+}
+
+interface Stream {
+  readonly following?: boolean;
+  readonly reloads?: number;
+}
+
+function streamsOf({ feed, parts }: Diagnostics): readonly Stream[] {
+  if (Array.isArray(parts)) return parts.flatMap((part: Diagnostics) => streamsOf(part));
+  return typeof feed === "object" && feed !== null ? [feed] : [];
+}
