@@ -31,6 +31,9 @@ export function parseKubeAddress(address: string): KubeAddress {
       "kube: is followed by a kubeconfig context, not a host: write kube:CONTEXT",
     );
   }
+  const { store: named, namespaces, kinds } = parameters;
+  if (parameters.scratch !== undefined && (named ?? namespaces ?? kinds) !== undefined)
+    throw invalidAddress("the parameter scratch is only for the conformance suite: remove it");
   const { store = "engenho", timeout, scratch, ...rest } = parameters;
   const options = withoutUndefined({ ...rest, timeoutMs: timeout });
   return { context: target || undefined, store, scratch, options };

@@ -61,6 +61,13 @@ describe.skipIf(plane === undefined)("the suite on a cluster", () => {
     });
   });
 
+  test("a scratch store takes nothing from the store at the address", () => {
+    const address = plugin.testing?.scratch("kube:tests?store=shop&timeout=1m&adopt=true", "a");
+    expect(address).toBe("kube:tests?timeout=1m&scratch=a");
+    const context = { base: ".", environment: env };
+    expect(() => plugin.parse("kube:tests?store=shop&scratch=a", context)).toThrow(/only for/);
+  });
+
   test("engenho test runs a mix with a part in the cluster", async () => {
     const routes = [{ kinds: ["ConfigMap", "Deployment"], store: "kube:tests" }];
     const faces = [{ name: "a", protocol: "kubernetes", store: { routes, otherwise: "./rest" } }];
