@@ -14,6 +14,8 @@ import { copyDirectory } from "@engenho/sdk/files";
 import { layoutToRead } from "./choose-layout.ts";
 import { lateThreadRunner } from "./commit/late-thread-runner.ts";
 import { type Disk, disk } from "./disk.ts";
+import { errnoOf } from "./errno.ts";
+import { fsError } from "./fs-error.ts";
 import { metaFile } from "./internal-directories.ts";
 import { openFsBackend } from "./open-fs-backend.ts";
 import { openUnwritable } from "./open-unwritable.ts";
@@ -54,7 +56,7 @@ export const plugin: BackendPlugin = {
       key: canonicalPath(root),
       settings,
       async open({ create, readOnly, defaultNamespace, onProgress }) {
-        if (!create && !existsSync(join(root, metaFile))) {
+        if (!create && !(await hasStore(root))) {
           throw new BackendError("not_found", `there is no store in ${root}`, { verb: "open" });
         }
         const options: FsBackendOptions = {
@@ -94,6 +96,17 @@ export const plugin: BackendPlugin = {
     },
   },
 };
+
+/** A root that may not be entered is not missing, which a mix would take for a lost part. */
+async function hasStore(root: string): Promise<boolean> {
+  try {
+    await stat(join(root, metaFile));
+    return true;
+  } catch (error) {
+    if (errnoOf(error) === "EACCES") throw fsError(error, `enter ${root}`);
+    return false;
+  }
+}
 
 function parseDirectory(address: string, base: string): Directory {
   if (!/^[a-z][a-z0-9+.-]+:/.test(address)) return { root: resolve(base, address), settings: {} };

@@ -47,6 +47,13 @@ test("a read-only directory is read, unless it is open for writing", async () =>
   expect(asReader("delete", "cm", "one", "-s", store).stderr).toContain("cannot open the lock");
 });
 
+test("a directory that may not be entered is not called missing", async () => {
+  const store = await storeWith(configMap("one"));
+  execFileSync("chmod", ["0", store]);
+  onTestFinished(() => void execFileSync("chmod", ["700", store]));
+  expect(asReader("snapshot", store, "-").stderr).toContain("permission denied");
+});
+
 test("a read-only mix is read, also without its lock files", async () => {
   const store = { routes: [{ kinds: "ConfigMap", store: "./a" }], otherwise: "./b" };
   const faces = [{ name: "shop", protocol: "kubernetes", store }];

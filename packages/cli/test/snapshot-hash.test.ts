@@ -136,7 +136,10 @@ test.each([
   expect(status).toBe(0);
   expect(stderr.includes("/a cannot be read, and is left out")).toBe(left === "configmap/b");
   expect(await names("cm", target)).toBe(left);
-  expect((await engenho("diff", file, target)).stderr).toContain("does not match its hash");
+  expect(await engenho("diff", file, target)).toMatchObject({
+    status: 3,
+    stderr: expect.stringContaining("does not match its hash"),
+  });
 });
 
 test("a dry run into memory checks a file, and names its damaged manifests", async () => {

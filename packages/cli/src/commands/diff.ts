@@ -29,29 +29,37 @@ export const diff: Command = {
   },
   async run(values, options, terminal) {
     const [from = "", to = ""] = exactly(values, "FROM", "TO");
-    const first = await entriesOf(from, terminal);
-    const second = await entriesOf(to, terminal);
-    const found = differences(first, second, { exact: options["exact"] === true });
+    const first = await sideOf(from, terminal);
+    const second = await sideOf(to, terminal);
+    const found = differences(first.entries, second.entries, { exact: options["exact"] === true });
     for (const one of found) terminal.print(visible(`${signs[one.type]} ${summaryOf(one)}`));
     if (found.length > 0)
       throw new Findings(
         `${counted(found.length, "difference")} (- only in ${from}, + only in ${to})`,
       );
-    terminal.log(`no differences in ${counted(withoutRecord(first).length, "resource")}`);
+    if (first.isDamaged || second.isDamaged)
+      throw new Findings("what could be read is equal, but a file is damaged");
+    terminal.log(`no differences in ${counted(withoutRecord(first.entries).length, "resource")}`);
   },
 };
 
-async function entriesOf(address: string, terminal: Terminal): Promise<readonly SnapshotEntry[]> {
+interface Side {
+  readonly entries: readonly SnapshotEntry[];
+  readonly isDamaged: boolean;
+}
+
+async function sideOf(address: string, terminal: Terminal): Promise<Side> {
   if (address === "-" || (!isClusterFile(address) && isFile(address))) {
     const { entries, hash } = await readSnapshotFile(address);
-    if (hash !== "differs") return entries;
+    if (hash !== "differs") return { entries, isDamaged: false };
     // A comparison is how a user finds the damage, so the file is not refused.
     terminal.log(visible(`warning: ${hashProblem(address)}`));
-    return intactEntries(entries, terminal);
+    return { entries: intactEntries(entries, terminal), isDamaged: true };
   }
   await using store = await openReader(terminal, address);
   warnOfDrift(terminal, store);
-  return decodeSnapshot(
-    await withProgress(terminal, `reading ${address}`, () => snapshotOf(store, address)),
+  const bytes = await withProgress(terminal, `reading ${address}`, () =>
+    snapshotOf(store, address),
   );
+  return { entries: decodeSnapshot(bytes), isDamaged: false };
 }
