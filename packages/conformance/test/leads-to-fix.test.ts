@@ -73,6 +73,7 @@ test.concurrent("a put that returns the text conflict is told to throw", async (
   });
   const { text } = await run(subject, { ids: ["CONC-013"] });
   expect(text).toContain('failed `put` returned "conflict": throw a `BackendError` with that code');
+  expect(text).not.toContain("usual fix");
   expect(text).toContain('→ "conflict"');
 });
 

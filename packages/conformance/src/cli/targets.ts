@@ -8,8 +8,9 @@ import { extname, isAbsolute, join, relative } from "node:path";
 import { hasScheme } from "@engenho/sdk/plugins";
 import { UsageError } from "@engenho/sdk/internal";
 import type { SubjectReport } from "../verdict/report.ts";
-import { addressSubject, labelOf, noticeOf } from "../subject/address-subject.ts";
+import { addressSubject, noticeOf } from "../subject/address-subject.ts";
 import { loadSubject } from "../subject/load-subject.ts";
+import { addressLabel } from "../subject/package-of.ts";
 import { programSubject, redactWord } from "../subject/program/program-subject.ts";
 import { safeName, safeText } from "../subject/safe-text.ts";
 import { shownAddress } from "../subject/shown-address.ts";
@@ -34,7 +35,7 @@ export async function loadTargets(
     if (isAddress(text)) {
       const source = { address: text, backends };
       const subject = await addressSubject(source);
-      const address = await labelOf(source);
+      const address = subject[addressLabel] ?? subject.name;
       targets.push({ subject, label: { address }, notice: await noticeOf(source) });
     } else {
       refuseClusterFile(text);

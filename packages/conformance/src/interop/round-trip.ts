@@ -125,7 +125,6 @@ function note(
   if (found.length > 0) aspects[aspect] = "different";
   else aspects[aspect] ??= "same";
   const more = found.length > 3 ? [`and ${found.length - 3} more`] : [];
-  problems.push(
-    ...[...found.slice(0, 3), ...more].map((problem) => `${aspect}, ${where}: ${problem}`),
-  );
+  const label = aspect === where ? where : `${aspect}, ${where}`;
+  problems.push(...[...found.slice(0, 3), ...more].map((problem) => `${label}: ${problem}`));
 }

@@ -1,7 +1,7 @@
 /** Decides what the progress lines, the summary and the pages say about one cause. */
 
 import { requirements } from "../requirements/index.ts";
-import { isHangOrError } from "../run/trace/cause-types.ts";
+import { isHangOrError, remedyCause } from "../run/trace/cause-types.ts";
 import { noFaultLine, raceEnding } from "../run/trace/closing-lines.ts";
 import type { RequirementReport, SelectedRequirement } from "../verdict/report.ts";
 import type { FailureGroup } from "./failure-groups.ts";
@@ -32,7 +32,7 @@ export function failureText(group: FailureGroup): FailureText {
   return {
     violated: [first, ...requirements].find((each) => each.id === id),
     advice:
-      group.isSpecific && id === headline?.id
+      group.isSpecific && id === headline?.id && !first.explanation.cause?.startsWith(remedyCause)
         ? requirements.find((each) => each.id === id)?.fix
         : undefined,
     foundBy: { id: first.id },

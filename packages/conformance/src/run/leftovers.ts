@@ -6,6 +6,7 @@ import { plural } from "../checks/scenarios/plural.ts";
 import { makeDirectory } from "../stores/make-directory.ts";
 import { type Removal, removeLeftovers } from "../stores/store-notes.ts";
 import { errorLine } from "../subject/error-line.ts";
+import { addressLabel, type AddressSubject } from "../subject/package-of.ts";
 import { refuseSameNames } from "../subject/refuse-same-names.ts";
 import { safeName, safeText } from "../subject/safe-text.ts";
 import { moduleOf } from "../subject/subject-source.ts";
@@ -25,7 +26,7 @@ export function notesOf(label: Label): string {
   return `${cachePathOf(label)}-stores`;
 }
 
-/** @param label By default, a subject with a module shares its notes with the command. */
+/** @param label By default the command's, so that either removes what the other has left. */
 export async function noteSubject(
   subject: Subject,
   label: Label = labelOf(subject),
@@ -40,7 +41,9 @@ export async function noteSubject(
   }
 }
 
-function labelOf(subject: Subject): Label {
+function labelOf(subject: AddressSubject): Label {
+  const address = subject[addressLabel];
+  if (address !== undefined) return { address };
   const module = moduleOf(subject);
   if (module?.startsWith("file:") === true) return { module: fileURLToPath(module) };
   // Nothing else identifies it, and no address begins like this.

@@ -5,18 +5,17 @@ import { pluginModules, protectAddress, unprotectAddress } from "@engenho/sdk/in
 import { hasScheme, PluginRegistry, type ResolvedAddress } from "@engenho/sdk/plugins";
 import { CannotRunError } from "./cannot-run-error.ts";
 import { errorLine } from "./error-line.ts";
-import { type AddressSubject, pluginModule } from "./package-of.ts";
+import { addressLabel, type AddressSubject, pluginModule } from "./package-of.ts";
 import { scratchSubject } from "./plugin-subject.ts";
 import { shownAddress } from "./shown-address.ts";
 import { notingDirectory } from "./start-directory.ts";
-import type { Subject } from "./subject.ts";
 import { type AddressSource, rememberSource } from "./subject-source.ts";
 
 /**
  * Every store of the returned subject is a scratch store. The store at the address itself is never
  * opened, copied to or destroyed. Throws a CannotRunError if the address cannot be tested.
  */
-export async function addressSubject(source: AddressSource): Promise<Subject> {
+export async function addressSubject(source: AddressSource): Promise<AddressSubject> {
   const { address } = source;
   protectAddress(address);
   const { scheme, plugin, registry } = await resolveAddress(source);
@@ -32,15 +31,11 @@ export async function addressSubject(source: AddressSource): Promise<Subject> {
   const subject: AddressSubject = {
     ...(await scratchSubject({ scheme, address, testing: plugin.testing, locate })),
     name: (hasScheme(address) ? shown : `${scheme}:${shown}`).replace(/:$/, ""),
+    [addressLabel]: shown,
     [pluginModule]: pluginModules.get(plugin),
   };
   rememberSource(subject, source);
   return subject;
-}
-
-/** The address as output may show it, given what its plugin says about its form. */
-export async function labelOf(source: AddressSource): Promise<string> {
-  return shownAddress(source.address, (await resolveAddress(source)).plugin.help);
 }
 
 /** What the plugin says that a run will create. */

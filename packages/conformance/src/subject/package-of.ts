@@ -7,7 +7,11 @@ import { moduleOf } from "./subject-source.ts";
 /** For a subject that is made from an address, the URL of its plugin's module. */
 export const pluginModule: unique symbol = Symbol("pluginModule");
 
+/** For such a subject, the address as output may show it. */
+export const addressLabel: unique symbol = Symbol("addressLabel");
+
 export interface AddressSubject extends Subject {
+  readonly [addressLabel]?: string;
   readonly [pluginModule]?: string | undefined;
 }
 

@@ -3,6 +3,7 @@
 import { relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { CannotRunError } from "./cannot-run-error.ts";
+import { addressLabel } from "./package-of.ts";
 import type { Subject } from "./subject.ts";
 import { moduleOf } from "./subject-source.ts";
 
@@ -12,8 +13,11 @@ export function refuseSameNames(subjects: readonly Subject[]): void {
     if (alike.length < 2) continue;
     const files = alike.flatMap((subject) => moduleOf(subject) ?? []).map(pathOf);
     const where = files.length === 0 ? "" : ` (${files.join(" and ")})`;
+    const remedy = alike.every((subject) => addressLabel in subject)
+      ? "give only one of these addresses"
+      : "give one of them another name";
     throw new CannotRunError(
-      `two subjects have the same name, ${JSON.stringify(name)}${where}: give one of them another name`,
+      `two subjects have the same name, ${JSON.stringify(name)}${where}: ${remedy}`,
     );
   }
 }

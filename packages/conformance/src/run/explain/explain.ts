@@ -9,7 +9,7 @@ import type { StoreHistory } from "../../stores/history/call-history.ts";
 import { causeChain, errorLine } from "../../subject/error-line.ts";
 import type { FailureKind, RequirementReport } from "../../verdict/report.ts";
 import type { Finding } from "../findings.ts";
-import { errorCause, hangCause } from "../trace/cause-types.ts";
+import { errorCause, hangCause, remedyCause } from "../trace/cause-types.ts";
 import { noFaultLine, raceEnding } from "../trace/closing-lines.ts";
 import {
   attemptLines,
@@ -122,6 +122,7 @@ function causeOf({ call, rule }: Disagreement): string {
   if (rule === "hang")
     return call.handle?.isObjectStore ? hangCause : `${hangCause} ${call.method}`;
   const cause = `${call.method} ${crc32(rule).toString(16)}`;
+  if (call.reply?.isConflictText === true) return `${remedyCause} ${cause}`;
   return failedCalls([call]).length > 0 ? `${errorCause} ${cause}` : cause;
 }
 

@@ -3,6 +3,9 @@
 export const hangCause = "hang";
 export const errorCause = "error";
 
+/** The first word of the `cause` of an explanation whose summary says how to fix it. */
+export const remedyCause = "remedy";
+
 export function isHangOrError(cause: string): boolean {
   const [type] = cause.split(" ");
   return type === hangCause || type === errorCause;
