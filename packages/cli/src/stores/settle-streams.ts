@@ -27,7 +27,10 @@ interface Stream {
   readonly reloads?: number;
 }
 
-function streamsOf({ feed, parts }: Diagnostics): readonly Stream[] {
-  if (Array.isArray(parts)) return parts.flatMap((part: Diagnostics) => streamsOf(part));
-  return typeof feed === "object" && feed !== null ? [feed] : [];
+/** A driver may have fields of its own with these names. */
+function streamsOf(diagnostics: Diagnostics | null): readonly Stream[] {
+  const parts = diagnostics?.["parts"];
+  if (Array.isArray(parts)) return parts.flatMap((part: Diagnostics | null) => streamsOf(part));
+  const feed = diagnostics?.["feed"] as Stream | null | undefined;
+  return typeof feed?.following === "boolean" ? [feed] : [];
 }
