@@ -202,10 +202,13 @@ function run({
   onStart,
   subjects = "subjects/in-memory.ts test/fixtures/ends.ts",
 }: Run) {
-  const usual = `${subjects.replace("$ROOT", root)} --quick --filter CORE-002,CORE-080`.split(" ");
-  const report = relative(join(import.meta.dirname, ".."), directory);
+  const own = args?.split(" ") ?? [];
+  const usual = [
+    ["--filter", "CORE-002,CORE-080"],
+    ["--report", relative(join(import.meta.dirname, ".."), directory)],
+  ].filter(([option = ""]) => !own.includes(option));
   return runCommand(
-    [...usual, "--report", report, ...(args?.split(" ") ?? [])],
+    [...subjects.replace("$ROOT", root).split(" "), "--quick", ...usual.flat(), ...own],
     { ENDING: does, XDG_CACHE_HOME: root, TMPDIR: root, ...environment },
     onStart,
   );

@@ -143,8 +143,10 @@ test("a shared store is told which faults were not tested", async () => {
   const { restart: _restart, compact: _compact, ...subject } = remoteSubject();
   const ids = ["CORE-001", "CORE-122", "EXT-015"];
   const { text } = await run(subject, { ids });
-  expect(text).toMatch(/^remote, shared: Restarts of the server were not tested.* restart\(\)\.$/m);
-  expect(text).toMatch(/^remote, shared: Gaps in the change stream were not .* compact\(\)\.$/m);
+  expect(text).toMatch(
+    /^remote, shared: Restarts of the server were not tested.* restart\(\): see /m,
+  );
+  expect(text).toMatch(/^remote, shared: Gaps in the change stream were not .* compact\(\): see /m);
   expect(text).not.toContain("optional hooks");
 });
 

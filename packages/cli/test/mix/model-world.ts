@@ -143,7 +143,7 @@ export class World {
       if (status === 0) break;
       assert.isBelow(round, 1, "the advice does not lead to an open mix");
       // A write that was not acknowledged can stay behind in the part that its kind has left.
-      if (!/^[^;]*(reads from another part|has gone on without)/.test(output))
+      if (!/is refused: .*\n.*(reads from another part|has gone on without)/.test(output))
         assert.match(output, expected);
       await this.#follow(file, output, prefersRestore);
     }
@@ -156,9 +156,9 @@ export class World {
   async #follow(file: File, refusal: string, prefersRestore: boolean): Promise<void> {
     let command = async () => (await this.restore(file)).end("resume");
     if (!prefersRestore || !refusal.includes("SNAPSHOT --replace")) {
-      for (const [, store = "", listed = ""] of refusal.matchAll(/(\S+) holds [^:]+: ([^;]+)/g))
+      for (const [, store = "", listed = ""] of refusal.matchAll(/(\S+) holds [^:\n]+: (.+)/g))
         for (const key of listed.split(", ")) await this.#delete(store, key);
-      const args = /engenho (forget [^,;]+)/.exec(refusal)?.[1]?.replaceAll("'", "").split(" ");
+      const args = /engenho (forget [^,;\n]+)/.exec(refusal)?.[1]?.replaceAll("'", "").split(" ");
       if (args === undefined) return;
       this.#acceptLosses(file, refusal);
       command = () => this.run(...args);
@@ -170,7 +170,7 @@ export class World {
   }
 
   #acceptLosses({ homes }: File, refusal: string): void {
-    const losses = refusal.matchAll(/(gives up|adds all)[^,;]*? (vol:\w+)/g);
+    const losses = refusal.matchAll(/(gives up|adds all)[^,;\n]*? (vol:\w+)/g);
     for (const [, verb, address = ""] of losses) {
       const content = contentAt(address);
       const own = keys.filter((_, index) => homes[index % kinds.length] === address);

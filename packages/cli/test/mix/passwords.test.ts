@@ -135,20 +135,22 @@ test("a copy whose original has masked URL parameters gets a warning", async () 
   expect(stderr).toMatch(/warning: .*keyspace/);
 });
 
+// The command masks these values in all its later output, also for other test files in this
+// process, so they must not be ordinary words.
 test("the backup of a part stays current when a write unmasks the keys of 0.2.0", async () => {
-  const part = "db://host?keyPrefix=shop";
+  const part = "db://host?keyPrefix=prefix-0";
   const { root, run, file, get, records, recorded } = await mixOf(part, "./rest");
-  editRecords(records(), "=shop", "=***");
+  editRecords(records(), "=prefix-0", "=***");
   await run("snapshot", part, join(root, "backup"));
   await run("apply", "-f", join(root, "objects.yaml"), "-s", file);
-  expect(recorded()).toContain("=shop");
-  rmSync(join(root, "shop"), { recursive: true });
+  expect(recorded()).toContain("=prefix-0");
+  rmSync(join(root, "prefix-0"), { recursive: true });
   await run("restore", part, join(root, "backup"));
   expect(await get()).toEqual({ status: 0, stdout: both, stderr: "" });
 });
 
 describe("parts with one masked address", () => {
-  const [a, b, c] = ["a", "b", "c"].map((name) => `db://host?keyPrefix=${name}`) as [
+  const [a, b, c] = [1, 2, 3].map((number) => `db://host?keyPrefix=prefix-${number}`) as [
     string,
     string,
     string,
