@@ -1,6 +1,7 @@
 /** A quick run finds what a fault leaves broken, and gives one finding one severity. */
 
-import { BackendError } from "@engenho/sdk";
+import { setTimeout as sleep } from "node:timers/promises";
+import { BackendError, type StoreBackend } from "@engenho/sdk";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { remoteSubject } from "../mutants/subjects/remote/subject.ts";
 import { requirements, type RunOptions, runSuite, type Subject } from "../src/index.ts";
@@ -150,11 +151,24 @@ test("an outage that is reported as internal fails only EXT-019, whichever check
 
 test("EXT-021 does not pass if the handle could reconnect before its case was set up", async () => {
   const inner = remoteSubject();
+  let first: StoreBackend | undefined;
+  let isCut = false;
+  const showsRollback = async () =>
+    (await first?.list("ConfigMap", "default", "json").catch(() => undefined))?.items.length === 2;
   const subject: Subject = {
     ...inner,
+    open: async (context) => (first = await inner.open(context)),
     async disconnect(context) {
       const reconnect = await inner.disconnect?.(context);
       await reconnect?.();
+      isCut = true;
+    },
+    async crash(context, survivor) {
+      if (isCut) await inner.cleanup?.(survivor);
+      const copy = await inner.crash?.(context, survivor);
+      // Left to its back-off, the handle might reconnect only after the new writes.
+      if (isCut) while (!(await showsRollback())) await sleep(5);
+      return copy as StoreBackend;
     },
   };
   const { notApplicableReasons } = await runAll(requirements, subject, { ids: ["EXT-021"] });
