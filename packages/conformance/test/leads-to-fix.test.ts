@@ -113,7 +113,7 @@ test.concurrent("a stream that ignores a trimmed position gets the advice on gap
   expect(text).toContain("violates EXT-015");
 });
 
-test.concurrent("throttling that outlasts the patience for one call passes", async () => {
+test.concurrent("throttling that outlasts the retries of one call passes", async () => {
   let endsAt: number | undefined;
   const throttled = <T>(key: string, call: () => Promise<T>): Promise<T> => {
     if (key.includes("size-1.")) endsAt ??= performance.now() + 8_600;

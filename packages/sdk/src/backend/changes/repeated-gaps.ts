@@ -11,7 +11,7 @@ const firstPauseMs = 100;
 
 /**
  * A system can discard its history past the last write of an idle store. If `load` returns the
- * position of that write, no reload closes the gap until somebody writes again.
+ * position of that write, no reload closes the gap until the next write.
  */
 export class RepeatedGaps {
   readonly #clock: Clock;

@@ -1,4 +1,4 @@
-/** Steps about a store that nobody writes to while its system goes on. */
+/** Steps about a store that gets no writes while its system goes on. */
 
 import { feedOf } from "../../../stores/history/fault-judge.ts";
 import { assertResolves, violate } from "../../assertions.ts";
