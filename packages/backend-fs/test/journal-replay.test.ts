@@ -1,4 +1,4 @@
-/** A journal replay interrupted at each step by a crash or a power loss. */
+/** A journal replay interrupted at each step by a crash, a power loss or a failing disk. */
 
 import { join } from "node:path";
 import { encodeEnvelope } from "@engenho/sdk";
@@ -7,6 +7,7 @@ import type { Change } from "../src/commit/commit-batch.ts";
 import { type FileOperations, fileOperations } from "../src/file-operations.ts";
 import { beginSegment, encodeAppend, recordOf } from "../src/journal/journal-record.ts";
 import { failureOf, makeDirectory, openOver, podManifest, podRef, stateOf } from "./support.ts";
+import { diskFailure, messagesOfFailedOpens } from "./failing-disk.ts";
 import { RecordedDisk } from "./recorded-disk.ts";
 
 const slow = { timeout: 240_000 };
@@ -118,3 +119,11 @@ test(
     }
   },
 );
+
+test("an open is unavailable, wherever the disk fails during its replay", slow, async () => {
+  const messages = await messagesOfFailedOpens(async () => (await leftBehind()).root);
+  expect(messages).toContain(
+    "[unavailable] cannot replay the acknowledged writes in ROOT/_journal: cannot fsync ROOT (EIO)",
+  );
+  expect(messages.filter((message) => !diskFailure.test(message))).toEqual([]);
+});

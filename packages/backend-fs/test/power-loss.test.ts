@@ -143,17 +143,22 @@ function textOf(bytes: Uint8Array): string {
   return new TextDecoder().decode(bytes);
 }
 
-/** Opens a store, and cuts power during the open or soon after. */
+/**
+ * Opens a store, and cuts power soon after its replay has begun. The steps before that take longer
+ * than the replay, so a cut at a random time would seldom reach it.
+ */
 async function loseWhileOpening(mount: string, options: FsBackendOptions): Promise<void> {
-  const opening = createFsBackend(options);
+  const replay = Promise.withResolvers<void>();
+  const opening = createFsBackend({ ...options, onProgress: () => replay.resolve() });
   const ended = opening.then(
     (backend) => backend,
-    (error: unknown) => BackendError.from(error).code,
+    (error: unknown) => BackendError.from(error).message,
   );
-  await delay(pick(40));
+  await Promise.race([replay.promise, ended]);
+  await delay(pick(10));
   await cutPower(mount);
   const opened = await ended;
-  if (typeof opened === "string") expect(opened).toBe("unavailable");
+  if (typeof opened === "string") expect(opened).toMatch(/^\[unavailable\]/);
   else await opened.close();
   await restorePower(mount);
 }

@@ -12,6 +12,7 @@ import { join } from "node:path";
 import { encodeEnvelope } from "@engenho/sdk";
 import { describe, expect, test } from "vitest";
 import { fileOperations } from "../src/file-operations.ts";
+import { diskFailure, messagesOfFailedOpens } from "./failing-disk.ts";
 import { ObservedOperations } from "./observed-operations.ts";
 import {
   failureOf,
@@ -102,6 +103,13 @@ describe("an interrupted restore", () => {
       `this blocks a committed restore (${join(root, "_restore/intent.json")}): fix it`,
     );
     expect((await open(root)).resourceCount()).toBe(1);
+  });
+
+  test("that was committed makes the open unavailable, wherever the disk fails", async () => {
+    const intent = JSON.stringify({ version: 1, put, remove });
+    const messages = await messagesOfFailedOpens(() => interruptedStore(intent));
+    expect(messages).toContain("[unavailable] cannot fsync ROOT/_restore (EIO)");
+    expect(messages.filter((message) => !diskFailure.test(message))).toEqual([]);
   });
 
   test("does not follow a symbolic link out of the root", async () => {

@@ -40,7 +40,7 @@ export async function runJobs(
   jobs: readonly Job[],
 ): Promise<readonly JobResult[]> {
   const [first] = jobs;
-  const failure = place.failure ?? (await checkRootReplaced(place));
+  const failure = place.failure ?? (await checkRootReplaced(place).catch(problemOf));
   if (failure !== undefined && first !== undefined)
     return [{ problems: first.items.map(() => failure), failure, durable: [], syncs: 0 }];
   const results: JobResult[] = [];

@@ -2,7 +2,7 @@
 
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
-import { BackendError, nextTurn } from "@engenho/sdk";
+import { BackendError, nextTurn, StoreFailedError } from "@engenho/sdk";
 import type { Change } from "../commit/commit-batch.ts";
 import type { DurableTree } from "../durable-tree.ts";
 import { fsError } from "../fs-error.ts";
@@ -94,8 +94,10 @@ function damaged(tree: DurableTree, path: string, at: number): BackendError {
 }
 
 function unwritten(tree: DurableTree, error: unknown): BackendError {
-  const { code, outcome, reason } = BackendError.from(error);
   const what = `cannot replay the acknowledged writes in ${tree.absolute(journalDirectory)}`;
+  if (error instanceof StoreFailedError)
+    return new BackendError("unavailable", `${what}: ${error.message}`, { cause: error });
+  const { code, outcome, reason } = BackendError.from(error);
   const advice = code === "no_space" ? "; free space outside the store and open it again" : "";
   return new BackendError(code, `${what}: ${reason}${advice}`, { outcome, cause: error });
 }
