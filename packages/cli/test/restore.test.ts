@@ -50,7 +50,7 @@ test("a snapshot that cannot be written in full leaves no file, and the error na
 
 test("a snapshot does not replace a file that appears while it is taken", async () => {
   const file = await fileWith("backup", "older");
-  await expect(writeNewFile(file, Buffer.from("newer"))).rejects.toMatchObject({
+  await expect(writeNewFile(file, [Buffer.from("newer")])).rejects.toMatchObject({
     code: "conflict",
   });
   expect(await readFile(file, "utf8")).toBe("older");
@@ -102,7 +102,9 @@ test("--dry-run creates no directory, also for the parts of a mix", async () => 
 test("restore --replace keeps the kinds that a snapshot has recorded as skipped", async () => {
   await using source = await openStore(await storeWith(configMap("new") + configMap("newer")));
   const plain = await source.snapshot();
-  const recorded = encodeSnapshotFile(plain, ["CustomResourceDefinition", "Role"]);
+  const recorded = new Uint8Array(
+    Buffer.concat(encodeSnapshotFile(plain, ["CustomResourceDefinition", "Role"])),
+  );
   expect(decodeSnapshot(recorded)).toEqual(decodeSnapshot(plain));
   const to = await storeWith(configMap("old") + definition("Widget"));
   const kept = "CustomResourceDefinition widgets.example.com: its kind could not be read";

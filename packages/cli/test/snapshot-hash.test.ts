@@ -43,15 +43,33 @@ function replaced(bytes: Uint8Array, from: string, to: string): Buffer {
   return Buffer.from(text.replace(from, to), "latin1");
 }
 
-const small = encodeSnapshot(
-  ["a", "b"].map((name) => {
-    const ref = { kind: "ConfigMap", name, namespace: "default" };
-    return {
-      ref,
-      envelope: encodeEnvelope({ ref, format: "yaml", payload: Buffer.from(configMap(name)) }),
-    };
-  }),
-);
+function fileOf(snapshot: Uint8Array, skippedKinds: readonly string[]): Uint8Array {
+  return new Uint8Array(Buffer.concat(encodeSnapshotFile(snapshot, skippedKinds)));
+}
+
+const snapshotOf = (objectNames: readonly string[]): Uint8Array =>
+  encodeSnapshot(
+    objectNames.map((name) => {
+      const ref = { kind: "ConfigMap", name, namespace: "default" };
+      return {
+        ref,
+        envelope: encodeEnvelope({ ref, format: "yaml", payload: Buffer.from(configMap(name)) }),
+      };
+    }),
+  );
+
+const small = snapshotOf(["a", "b"]);
+
+test("neither adding the hash nor checking it copies the snapshot", () => {
+  const snapshot = snapshotOf(Array.from({ length: 1_000 }, (_, number) => `map-${number}`));
+  const pieces = encodeSnapshotFile(snapshot, []);
+  const copied = pieces.filter(({ buffer }) => buffer !== snapshot.buffer);
+  expect(Buffer.concat(copied).length).toBeLessThan(200);
+  const file = Buffer.concat(pieces);
+  expect(decodeSnapshotFile(file, { keepsNotes: true }).bytes).toBe(file);
+  const { hash, bytes } = decodeSnapshotFile(file);
+  expect([hash, Buffer.compare(bytes, snapshot)]).toEqual(["matches", 0]);
+});
 
 test("after a change of any one byte, a restore refuses or restores the original", async () => {
   const source = await storeWith(configMap("a") + configMap("b"));
@@ -79,7 +97,7 @@ test("after a change of any one byte, a restore refuses or restores the original
 });
 
 test("no value of a byte around the hash makes a file pass with other content", () => {
-  const file = encodeSnapshotFile(small, ["Role"]);
+  const file = fileOf(small, ["Role"]);
   const original = JSON.stringify([["Role"], decodeSnapshot(small)]);
   const passed = new Set<string>();
   for (let offset = 0; offset < 100; offset++) {
@@ -108,7 +126,7 @@ test("equal stores give equal files, which programs restore", async () => {
 
 test("standard input is checked before the target is created", async () => {
   const target = join(await temporaryDirectory(), "new");
-  const input = replaced(encodeSnapshotFile(small, []), "blue", "glue");
+  const input = replaced(fileOf(small, []), "blue", "glue");
   const { status, stderr } = spawnSync(process.execPath, [bin, "restore", target, "-"], {
     input,
     encoding: "utf8",
@@ -123,7 +141,7 @@ test.each([
   ["a format", "yaml", "yawl", "configmap/b"],
   ["a reference", "default", "defiant", "configmap/b"],
 ])("the flag that a refusal names restores a file with damage in %s", async (_, from, to, left) => {
-  const file = await fileWith("backup", replaced(encodeSnapshotFile(small, []), from, to));
+  const file = await fileWith("backup", replaced(fileOf(small, []), from, to));
   const target = await temporaryDirectory();
   const refusal = await engenho("restore", target, file);
   expect(refusal.status).toBe(1);
@@ -147,10 +165,10 @@ test("a dry run into memory checks a file, and names its damaged manifests", asy
     engenho("restore", "memory:", await fileWith("backup", bytes), "--dry-run");
   const broken = replaced(small, '"blue"', '"blue ');
   const naming = expect.stringContaining("the manifest of ConfigMap default/a is damaged");
-  const whole = await check(encodeSnapshotFile(small, []));
+  const whole = await check(fileOf(small, []));
   expect(whole).toMatchObject({ status: 0, stderr: expect.not.stringContaining("warning") });
-  expect(await check(encodeSnapshotFile(broken, []))).toMatchObject({ status: 0, stderr: naming });
-  const changedLater = replaced(encodeSnapshotFile(small, []), '"blue"', '"blue ');
+  expect(await check(fileOf(broken, []))).toMatchObject({ status: 0, stderr: naming });
+  const changedLater = replaced(fileOf(small, []), '"blue"', '"blue ');
   expect(await check(changedLater)).toMatchObject({ status: 1, stderr: naming });
   expect(await check(small)).toMatchObject({
     status: 0,

@@ -50,7 +50,7 @@ interface Side {
 
 async function sideOf(address: string, terminal: Terminal): Promise<Side> {
   if (address === "-" || (!isClusterFile(address) && isFile(address))) {
-    const { entries, hash } = await readSnapshotFile(address);
+    const { entries, hash } = await readSnapshotFile(address, { keepsNotes: true });
     if (hash !== "differs") return { entries, isDamaged: false };
     // A comparison is how a user finds the damage, so the file is not refused.
     terminal.log(visible(`warning: ${hashProblem(address)}`));

@@ -25,10 +25,10 @@ export function checkNewFile(path: string): void {
  *
  * @throws BackendError that names the path: `conflict`, `no_space`, `permission_denied` and so on.
  */
-export async function writeNewFile(path: string, bytes: Uint8Array): Promise<void> {
+export async function writeNewFile(path: string, pieces: readonly Uint8Array[]): Promise<void> {
   const directory = dirname(path);
   try {
-    const isWritten = await writeOutputFile(path, bytes, { mode: 0o600, replaces: false });
+    const isWritten = await writeOutputFile(path, pieces, { mode: 0o600, replaces: false });
     if (!isWritten) throw alreadyExists(path);
   } catch (error) {
     if (BackendError.is(error)) throw error;

@@ -20,10 +20,13 @@ import type { Snapshot } from "./run-restore.ts";
 export type ReadSnapshot = Snapshot & Pick<SnapshotFile, "hash">;
 
 /** @throws BackendError if the file's entries cannot be told apart. The hash is only reported. */
-export async function readSnapshotFile(file: string): Promise<ReadSnapshot> {
+export async function readSnapshotFile(
+  file: string,
+  options?: { readonly keepsNotes: boolean },
+): Promise<ReadSnapshot> {
   const content = await readInput(file);
   return at(file, () => {
-    const decoded = decodeSnapshotFile(content);
+    const decoded = decodeSnapshotFile(content, options);
     return { ...decoded, entries: decodeSnapshot(decoded.bytes) };
   });
 }

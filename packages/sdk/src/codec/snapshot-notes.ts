@@ -16,16 +16,17 @@ export interface SnapshotNotes {
 }
 
 /**
- * Returns a copy of the snapshot with exactly these notes. One without entries is unchanged.
+ * Returns the snapshot with exactly these notes, in two pieces: a new start, and a view of the
+ * rest. A copy would add a third to the memory of a backup. One without entries is unchanged.
  *
  * @throws BackendError `corrupt`
  */
 export function withNotes(
   snapshot: Uint8Array,
   { hash, skippedKinds = [] }: SnapshotNotes,
-): Uint8Array {
+): readonly [start: Uint8Array, rest: Uint8Array] {
   const reader = atFirstReference(snapshot);
-  if (reader === undefined) return snapshot;
+  if (reader === undefined) return [snapshot, new Uint8Array()];
   const before = snapshot.subarray(0, reader.offset);
   // The hash comes first, so that a damaged length of another field cannot swallow its key.
   const ref = {
@@ -34,7 +35,7 @@ export function withNotes(
     ...(skippedKinds.length > 0 && { skippedKinds }),
   };
   const encoded = encodeUpToBytes([ref, bytesHere], 0).subarray(1, -1);
-  return atOnce(joinSteps([before, encoded, snapshot.subarray(reader.offset)]));
+  return [atOnce(joinSteps([before, encoded])), snapshot.subarray(reader.offset)];
 }
 
 /**

@@ -20,7 +20,7 @@ const linksUnsupported = new Set(["EPERM", "ENOSYS", "ENOTSUP", "EOPNOTSUPP"]);
  */
 export async function writeOutputFile(
   path: string,
-  content: Uint8Array | string,
+  content: readonly Uint8Array[] | Uint8Array | string,
   { mode, replaces }: { readonly mode: number; readonly replaces: boolean },
 ): Promise<boolean> {
   const temporary = join(dirname(path), `.engenho-${randomUUID()}.tmp`);

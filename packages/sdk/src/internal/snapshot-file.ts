@@ -1,9 +1,12 @@
 /** The bytes of the command's snapshot files. */
 
-import { createHash } from "node:crypto";
+import { Buffer } from "node:buffer";
+import { createHash, type Hash } from "node:crypto";
 import { CatalogSnapshotError } from "../codec/catalog-snapshot-error.ts";
+import { joinSteps } from "../codec/cbor-writer.ts";
 import { sealedContentOf, unseal, unverifiedPayload } from "../codec/sealed-file.ts";
 import { notesOf, withNotes } from "../codec/snapshot-notes.ts";
+import { atOnce } from "../codec/steps.ts";
 import { BackendError } from "../contract/index.ts";
 
 export interface SnapshotFile {
@@ -15,31 +18,43 @@ export interface SnapshotFile {
 
 const hashLength = 32;
 
-/** Adds the hash and the skipped kinds to a snapshot that has at least one entry. */
+/**
+ * Adds the hash and the skipped kinds to a snapshot that has at least one entry. Returns the pieces
+ * of the file, which share the snapshot's memory.
+ */
 export function encodeSnapshotFile(
   snapshot: Uint8Array,
   skippedKinds: readonly string[],
-): Uint8Array {
-  const file = withNotes(snapshot, { skippedKinds, hash: new Uint8Array(hashLength) });
-  const { hash } = notesOf(file);
-  hash?.set(hashAround(file, hash));
-  return file;
+): readonly Uint8Array[] {
+  const zeros = new Uint8Array(hashLength);
+  const [start, rest] = withNotes(snapshot, { skippedKinds, hash: zeros });
+  if (rest.length === 0) return [start];
+  // The hash is the file's first value, so no other run of zeros precedes it.
+  const offset = Buffer.from(start).indexOf(zeros);
+  const hole = start.subarray(offset, offset + hashLength);
+  hole.set(hashAround(start, hole).update(rest).digest());
+  return [start, rest];
 }
 
 /**
  * Reads a file of the command, a plain snapshot, or a sealed file of `saveSnapshot`.
  *
+ * @param keepsNotes Saves a copy, for a caller that gives the bytes to no backend.
  * @throws BackendError `corrupt` or `unsupported` if it is none of these.
  */
-export function decodeSnapshotFile(file: Uint8Array): SnapshotFile {
+export function decodeSnapshotFile(
+  file: Uint8Array,
+  { keepsNotes = false }: { readonly keepsNotes?: boolean } = {},
+): SnapshotFile {
   if (sealedContentOf(file) !== undefined) return decodeSealed(file);
   const { skippedKinds = [], hash } = notesOf(file);
-  const bytes = hash === undefined && skippedKinds.length === 0 ? file : withNotes(file, {});
+  const hasNotes = hash !== undefined || skippedKinds.length > 0;
+  const bytes = hasNotes && !keepsNotes ? atOnce(joinSteps(withNotes(file, {}))) : file;
   if (hash === undefined) return { bytes, skippedKinds, hash: "missing" };
   return {
     bytes,
     skippedKinds,
-    hash: hashAround(file, hash).equals(hash) ? "matches" : "differs",
+    hash: hashAround(file, hash).digest().equals(hash) ? "matches" : "differs",
   };
 }
 
@@ -54,10 +69,9 @@ function decodeSealed(file: Uint8Array): SnapshotFile {
 }
 
 /** Hashes every byte of the file except those of `hole`, which is a view of it. */
-function hashAround(file: Uint8Array, hole: Uint8Array): Buffer {
+function hashAround(file: Uint8Array, hole: Uint8Array): Hash {
   const start = hole.byteOffset - file.byteOffset;
   return createHash("sha256")
     .update(file.subarray(0, start))
-    .update(file.subarray(start + hole.length))
-    .digest();
+    .update(file.subarray(start + hole.length));
 }
