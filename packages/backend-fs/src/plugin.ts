@@ -97,14 +97,14 @@ export const plugin: BackendPlugin = {
   },
 };
 
-/** A root that may not be entered is not missing, which a mix would take for a lost part. */
+/** A root that cannot be read is not missing, which a mix would take for a lost part. */
 async function hasStore(root: string): Promise<boolean> {
   try {
     await stat(join(root, metaFile));
     return true;
   } catch (error) {
-    if (errnoOf(error) === "EACCES") throw fsError(error, `enter ${root}`);
-    return false;
+    if (["ENOENT", "ENOTDIR"].includes(errnoOf(error) ?? "")) return false;
+    throw fsError(error, `enter ${root}`);
   }
 }
 

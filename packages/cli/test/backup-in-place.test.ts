@@ -1,7 +1,7 @@
 /** A directory store is read where it lies: without the right to write, and in a git clone. */
 
 import { execFileSync, spawnSync } from "node:child_process";
-import { readFile, rm, writeFile } from "node:fs/promises";
+import { readFile, rm, symlink, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { openStore } from "../src/index.ts";
@@ -52,6 +52,12 @@ test("a directory that may not be entered is not called missing", async () => {
   execFileSync("chmod", ["0", store]);
   onTestFinished(() => void execFileSync("chmod", ["700", store]));
   expect(asReader("snapshot", store, "-").stderr).toContain("permission denied");
+});
+
+test("a directory behind a loop of links is not called missing", async () => {
+  const store = join(await temporaryDirectory(), "loop");
+  await symlink(store, store);
+  expect((await engenho("snapshot", store, `${store}.snapshot`)).stderr).toContain("(ELOOP)");
 });
 
 test("a read-only mix is read, also without its lock files", async () => {
