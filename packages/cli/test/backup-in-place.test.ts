@@ -60,6 +60,29 @@ test("a directory behind a loop of links is not called missing", async () => {
   expect((await engenho("snapshot", store, `${store}.snapshot`)).stderr).toContain("(ELOOP)");
 });
 
+test.each([
+  ["is skipped once it has been emptied", true, 0, /was not checked: .*permission denied/],
+  ["is refused while it may hold resources", false, 1, /permission denied/],
+])("a retired directory that may not be entered %s", async (_, isEmptied, status, message) => {
+  const mixOf = (store: object): string =>
+    JSON.stringify({ faces: [{ name: "shop", protocol: "kubernetes", store }] });
+  const routes = [{ kinds: "ConfigMap", store: "./a" }];
+  const file = await fileWith("mix.yaml", mixOf({ routes, otherwise: "./b" }));
+  await filled(file, configMap("one"));
+  await writeFile(file, mixOf({ otherwise: "./b", retired: ["./a"] }));
+  if (isEmptied)
+    await engenho("apply", "-f", await fileWith("one.yaml", configMap("one")), "-s", file);
+  makeReadOnly(dirname(file));
+  const retired = join(dirname(file), "a");
+  execFileSync("chmod", ["0", retired]);
+  onTestFinished(() => void execFileSync("chmod", ["700", retired]));
+  expect(asReader("get", "cm", "-o", "name", "-s", file)).toEqual({
+    status,
+    stdout: isEmptied ? "configmap/one\n" : "",
+    stderr: expect.stringMatching(message),
+  });
+});
+
 test("a read-only mix is read, also without its lock files", async () => {
   const store = { routes: [{ kinds: "ConfigMap", store: "./a" }], otherwise: "./b" };
   const faces = [{ name: "shop", protocol: "kubernetes", store }];

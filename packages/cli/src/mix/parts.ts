@@ -69,8 +69,7 @@ export class Parts {
 
   async open(mode: Exclude<OpenMode, "preview">): Promise<void> {
     this.#mode = mode;
-    for (const plan of distinctParts(this.plan))
-      this.#byLocation.set(plan.value, await Part.open(plan, mode, this.#onProgress));
+    for (const plan of distinctParts(this.plan)) await this.#openPart(plan, mode);
   }
 
   async create(absent: readonly Part[]): Promise<void> {
@@ -87,7 +86,12 @@ export class Parts {
 
   async #reopen({ plan, store }: Part, mode: Exclude<OpenMode, "preview">): Promise<void> {
     await store.close();
-    this.#byLocation.set(plan.value, await Part.open(plan, mode, this.#onProgress));
+    await this.#openPart(plan, mode);
+  }
+
+  async #openPart(plan: PartPlan, mode: Exclude<OpenMode, "preview">): Promise<void> {
+    const isRetired = this.plan.retired.includes(plan);
+    this.#byLocation.set(plan.value, await Part.open(plan, mode, this.#onProgress, isRetired));
   }
 
   assemble({ storeOf = ({ store }) => store, ...options }: AssemblyOptions = {}): Assembly {

@@ -181,7 +181,8 @@ function describeMissing(parts: Parts, { part, store }: Match): string {
     return `the part ${part.address} is no longer in the file: correct its address, use the cluster file that has it, or, ${retire}`;
   }
   const absence = parts.all.find(({ address }) => address === store.address)?.absence;
-  const failure = absence?.code === "internal" ? ` (${absence.reason})` : "";
+  const failure =
+    absence !== undefined && absence.code !== "not_found" ? ` (${absence.reason})` : "";
   const elsewhere = hasKey(part.keys, store.key)
     ? ""
     : `, or use other stores if another cluster file has it at ${redactAddress(part.keys.at(-1) ?? "")}`;
