@@ -15,6 +15,7 @@ import {
   type WatchEvent,
 } from "@engenho/sdk";
 import type { Bug } from "../subjects/bug.ts";
+import { fencedRestore } from "../subjects/fenced-restore.ts";
 import {
   followed,
   type FollowedBug,
@@ -158,6 +159,13 @@ export const externalMutants: readonly Mutant[] = [
     title: "keeps other clients' resources when it restores",
     breaks: ["EXT-011"],
     make: followed({ backend: keepsOthers }),
+  },
+  {
+    id: "restore-keeps-writers-out",
+    title: "goes on refusing another client's writes after a restore has ended",
+    breaks: ["EXT-011"],
+    says: /a restore is in progress/,
+    make: (reached) => fencedRestore({ staysFenced: true, reached }),
   },
   {
     id: "theirs-shown-though-denied",

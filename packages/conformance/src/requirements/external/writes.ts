@@ -83,9 +83,9 @@ export const externalWriteRequirements: readonly Requirement[] = [
   externalMust({
     id: "EXT-011",
     title:
-      "A restore also replaces what other clients wrote. Their writes during the restore may or may not remain. A watch receives a `reset` and ends up with the state that `list` returns.",
+      "A restore also replaces what other clients wrote. Their writes during the restore may or may not remain, and may be refused with a retryable `unavailable` until it ends. A watch receives a `reset` and ends up with the state that `list` returns.",
     why: "A restore that keeps other clients' additions produces a state that was never backed up.",
-    fix: "Compare the snapshot with the system's current contents, not with what the handle loaded when it opened.",
+    fix: "Compare the snapshot with the system's current contents, not with what the handle loaded when it opened. If a restore keeps other writers out, let them in before it resolves.",
     cost: "basic",
     reliesOn: ["EXT-001", "EXT-004"],
     check: scenarioNeeding(

@@ -1,6 +1,6 @@
 /** Steps in which the handle competes with another client. */
 
-import { referenceKey } from "@engenho/sdk";
+import { BackendError, referenceKey } from "@engenho/sdk";
 import { keepsBytes } from "../../fixtures/kind-capabilities.ts";
 import { withRevision } from "../conditions.ts";
 import { needs } from "../needs.ts";
@@ -133,10 +133,25 @@ export function createExternallyDuringRestore({
         name: `${ref.name}-${scenario.model.log.length}`,
       })),
     );
-    await Promise.all([
-      scenario.awaitLongCall("restore", scenario.backend.restore(built.bytes)),
-      externalWriteAll(scenario, writes, 1),
-    ]);
+    let isRestoring = true;
+    const restoring = scenario
+      .awaitLongCall("restore", scenario.backend.restore(built.bytes))
+      .finally(() => (isRestoring = false));
+    async function writeMeanwhile(): Promise<void> {
+      for (const write of writes) {
+        // A restore may keep other writers out, as a mix does, but only until it has ended.
+        const mayBeRefused = isRestoring;
+        try {
+          await externalWrite(scenario, write);
+        } catch (error) {
+          const isRefusal = BackendError.is(error, "unavailable") && error.retryable;
+          if (!mayBeRefused || !isRefusal) throw error;
+          await restoring;
+          await externalWrite(scenario, write);
+        }
+      }
+    }
+    await Promise.all([restoring, writeMeanwhile()]);
     scenario.model.restore(built.entries);
     await learnOutcome(
       scenario,
