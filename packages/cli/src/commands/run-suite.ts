@@ -99,5 +99,10 @@ async function withMixes(
   }
   const plugin = join(import.meta.dirname, `../mix/suite-plugin${extname(import.meta.filename)}`);
   const args = values.map((value) => (files.includes(value) ? `mix:${value}` : value));
-  return { args: [...args, "--backend", `mix=${plugin}`], env };
+  const mixBackend = `mix=${plugin}`;
+  // The variable lets the suite print its commands as the user would type them.
+  return {
+    args: [...args, "--backend", mixBackend],
+    env: { ...env, ENGENHO_MIX_BACKEND: mixBackend },
+  };
 }

@@ -180,14 +180,19 @@ describe.skipIf(server === undefined)("a mix on etcd", () => {
     expect((await engenho("doctor", site.file)).stdout).toContain("back up each part");
   });
 
-  test("engenho test runs the suite on scratch stores with the file's routes", async () => {
-    const site = await siteWith(secretsIn("tested"));
+  // The command has its own timeout for a store that makes no progress.
+  test("engenho test passes two shared parts, on scratch stores", { timeout: 0 }, async () => {
+    const site = await siteWith(secretsIn("tested-secrets", at("tested")));
     const before = await readdir(site.root, { recursive: true });
-    const args = [bin, "test", `${site.file}#shop`, "--filter", "/CORE-001|SNAP-001/"];
+    const args = [bin, "test", `${site.file}#shop`, "--quick", "--no-full", "--timeout=120"];
     const { stdout } = await promisify(execFile)(process.execPath, args, {
       cwd: await temporaryDirectory(),
     });
     expect(stdout).toMatch(/snapshot +conformant +[1-9]/);
+    expect(stdout).toMatch(/external +conformant +[1-9]/);
+    expect(stdout).toMatch(
+      /whole one: npx engenho test '?\/\S+m\.yaml#shop'? --timeout 120 --no-full\n/,
+    );
     expect(await readdir(site.root, { recursive: true })).toEqual(before);
     expect(await site.shown()).toBe(both);
   });

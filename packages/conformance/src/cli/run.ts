@@ -3,7 +3,12 @@
 import { existsSync } from "node:fs";
 import { UsageError } from "@engenho/sdk/internal";
 import { waivableRules } from "../checks/waived-rules.ts";
-import { type Invocation, limitOptions, replayCommand } from "../report/replay-command.ts";
+import {
+  type Invocation,
+  limitOptions,
+  mixCommand,
+  replayCommand,
+} from "../report/replay-command.ts";
 import { filesOf } from "../report/report-files.ts";
 import { requirements } from "../requirements/index.ts";
 import { concurrencyFor } from "../run/admission.ts";
@@ -69,7 +74,7 @@ export async function run(
 
   const plan = planRun(parsed, await load(parsed));
   const { targets, record } = plan;
-  const typed = { command: commandAsRun(process.argv[1]), ...commandOptions(parsed) };
+  const typed = typedCommand(parsed);
   const report = (): Report => {
     const results = record.report();
     const subjects = results.subjects.map((each, index) => ({ ...each, ...targets[index]?.label }));
@@ -128,6 +133,14 @@ function planRun(parsed: Arguments, targets: readonly Target[]): Plan {
     workers,
     record: new RunRecord(names, requirements, options, workers),
   };
+}
+
+/** For a cluster file, `engenho test` adds a `--backend` that the user has not typed. */
+function typedCommand(parsed: Arguments): Pick<Report, "command" | "commandOptions"> {
+  const backends = parsed.backends.filter((each) => each !== process.env["ENGENHO_MIX_BACKEND"]);
+  const isMix = backends.length < parsed.backends.length;
+  const command = isMix ? mixCommand : commandAsRun(process.argv[1]);
+  return { command, ...commandOptions({ ...parsed, backends }) };
 }
 
 /** The options that a replay command must repeat, other than those which decide the cases. */

@@ -4,6 +4,9 @@ import { shellQuote } from "@engenho/sdk/internal";
 import type { RunOptions } from "../run/run-options.ts";
 import type { Report, RequirementReport, SubjectReport } from "../verdict/report.ts";
 
+/** The command that takes a cluster file, and gives it to the suite as the address `mix:FILE`. */
+export const mixCommand: string = "npx engenho test";
+
 /** The settings that decide which cases a requirement runs. */
 export interface ReplaySettings {
   readonly seed: number;
@@ -83,7 +86,8 @@ export function wholeCommand(
     ({ module, address, program }) => module ?? address ?? program ?? [],
   );
   if (command === undefined || targets.length === 0) return undefined;
-  return `${command} ${[...targets, ...commandOptions].map(shellQuote).join(" ")}`;
+  const typed = command === mixCommand ? targets.map((each) => each.replace(/^mix:/, "")) : targets;
+  return `${command} ${[...typed, ...commandOptions].map(shellQuote).join(" ")}`;
 }
 
 /** The flags for the limits that a run was given, because a result can depend on them. */
