@@ -98,3 +98,14 @@ test("they do not apply to a store that has files, but keeps its data elsewhere"
   const reason = expect.stringContaining("data is not in files");
   expect(report.notApplicableReasons).toEqual({ "DUR-026": reason, "DUR-027": reason });
 });
+
+test.runIf(process.platform === "linux")(
+  "a loss on a full disk shows the child's writes, and not the set-up",
+  async () => {
+    const subject = logFile("ignores-short-copy")(() => {});
+    const options = { ids: ["DUR-028"], quick: true, timeoutMs: 30_000, repeatFailures: false };
+    const [result] = (await runAll(requirements, subject, options)).requirements;
+    expect(result?.message).toMatch(/its writes: apply kept-1 → rejected, apply kept-2/);
+    expect(result?.calls).toBeUndefined();
+  },
+);

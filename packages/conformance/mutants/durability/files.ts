@@ -95,7 +95,7 @@ export const fileMutants: readonly Mutant[] = [
     id: "file-stays-full",
     title: "refuses every write after the disk was full once, and calls itself healthy",
     breaks: ["DUR-029"],
-    says: /had room again, but the store went on refusing writes/,
+    says: /had room again, but the store went on refusing writes for \d+ s \(--timeout\)/,
     make: logFile("stays-full"),
   },
   {

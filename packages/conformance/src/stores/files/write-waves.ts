@@ -14,6 +14,8 @@ export interface WavesJob {
   readonly waves: Waves;
   /** Calls to make after the first refusal instead, once the limit is lifted. */
   readonly withRoom?: readonly ScriptCall[] | undefined;
+  /** How long to repeat those calls, because an engine may notice the room only later. */
+  readonly patienceMs: number;
 }
 
 /** What followed the first refusal of a job with `withRoom`. */
@@ -28,10 +30,11 @@ export type WavesReply =
   | { readonly type: "opened" | "done" }
   | { readonly type: "acknowledged"; readonly call: number }
   | { readonly type: "room"; readonly room: Room }
-  | { readonly type: "failed"; readonly error: string };
+  | { readonly type: "failed"; readonly error: string; readonly call?: number | undefined };
 
 export interface WavesResult {
   readonly acknowledged: ReadonlySet<number>;
+  readonly rejected: ReadonlySet<number>;
   /** The first sign of the limit: an error, a crash or a hang. */
   readonly refusal: string | undefined;
   readonly room: Room | undefined;
@@ -44,12 +47,14 @@ export async function writeUnderLimit(
   fileSizeLimit: number,
 ): Promise<WavesResult | undefined> {
   const acknowledged = new Set<number>();
+  const rejected = new Set<number>();
   const end = Promise.withResolvers<string | undefined>();
   let firstError: string | undefined;
   let room: Room | undefined;
   let timer: NodeJS.Timeout | undefined;
   const child = await start(store, fileSizeLimit, (reply) => {
     timer?.refresh();
+    if (reply.type === "failed" && reply.call !== undefined) rejected.add(reply.call);
     if (reply.type === "acknowledged") acknowledged.add(reply.call);
     else if (reply.type === "failed") firstError ??= reply.error;
     else if (reply.type === "room") room = reply.room;
@@ -64,7 +69,7 @@ export async function writeUnderLimit(
   clearTimeout(timer);
   timer = undefined;
   await child.stop();
-  return { acknowledged, refusal: firstError ?? ending, room };
+  return { acknowledged, rejected, refusal: firstError ?? ending, room };
 }
 
 async function start(

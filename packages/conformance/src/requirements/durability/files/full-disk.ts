@@ -8,6 +8,8 @@ import { isQuick } from "../../../stores/check-settings.ts";
 import type { Context } from "../../../stores/context.ts";
 import { type Room, type WavesResult, writeUnderLimit } from "../../../stores/files/write-waves.ts";
 import type { ScriptCall } from "../../../stores/kill/script.ts";
+import { formatDuration } from "../../../stores/timing/deadline.ts";
+import { recoveryTimeoutMs } from "../../../stores/timing/result-timeout.ts";
 import { callOf, type OwnWrite } from "../killed.ts";
 import { afterWrite, type State } from "../store-state.ts";
 import {
@@ -21,6 +23,9 @@ import {
 
 /** Enough to pass the limit of a small store's files, even if the engine compresses it. */
 const maxLargeBytes = 2 ** 20;
+
+/** DUR-028 does not demand that writes resume, so it waits only this long for them. */
+const briefPatienceMs = 2_000;
 
 /** What a child process writes, and how large its files may grow. */
 interface Plan {
@@ -62,13 +67,14 @@ export async function fullDiskLosesNothing(context: Context): Promise<void> {
 
 export async function writesResumeWithRoom(context: Context): Promise<void> {
   const filled = await fillStore(context);
+  const patienceMs = recoveryTimeoutMs();
   let room: Room | undefined;
   for (const limit of limitsOf(context, filled))
-    room ??= (await runPlan(filled, planWithRoom(context, limit)))?.room;
+    room ??= (await runPlan(filled, planWithRoom(context, limit), patienceMs))?.room;
   if (room?.isLifted !== true) context.notApplicable(whyNoRoom(room));
   if (room.refusal !== undefined)
     fail(
-      `a full disk had room again, but the store went on refusing writes, and its state was not "failed": ${withoutMark(filled.store, room.refusal)}`,
+      `a full disk had room again, but the store went on refusing writes for ${formatDuration(patienceMs)} (--timeout), and its state was not "failed": ${withoutMark(filled.store, room.refusal)}`,
     );
 }
 
@@ -97,11 +103,14 @@ function planWithRoom(context: Context, limit: number): Plan {
 async function runPlan(
   { store, image }: FilledStore,
   { limit, waves, withRoom }: Plan,
+  patienceMs: number,
 ): Promise<WavesResult | undefined> {
   const callsOf = (writes: readonly OwnWrite[]): ScriptCall[] =>
     writes.map((write) => callOf(store.backend, write));
-  const job = { waves: waves.map(callsOf), withRoom: withRoom && callsOf(withRoom) };
+  const job = { waves: waves.map(callsOf), withRoom: withRoom && callsOf(withRoom), patienceMs };
   await store.replaceFiles(image, "as before the child process");
+  // This keeps the calls that filled the store out of the trace of a failure.
+  await store.lendToChildren();
   return await writeUnderLimit(store, job, limit);
 }
 
@@ -112,22 +121,34 @@ async function checkPlan(
   plan: Plan,
 ): Promise<WavesResult | undefined> {
   const { store, state } = filled;
-  const result = await runPlan(filled, plan);
+  const result = await runPlan(filled, plan, briefPatienceMs);
   if (result === undefined) return undefined;
 
   const sign = result.refusal === undefined ? "no call failed" : result.refusal;
   const sequel = result.room?.isLifted ? ", wrote on when there was room, and was killed" : "";
   const when = `a process wrote while no file could grow beyond ${plan.limit} bytes, as on a full disk${sequel}`;
   const found = await stateAfterChild(context, store, when);
+  const writes = [...plan.waves.flat(), ...(plan.withRoom ?? [])];
   // A write that was not acknowledged may have happened.
-  const happened = [...plan.waves.flat(), ...(plan.withRoom ?? [])].filter((write, call) => {
+  const happened = writes.filter((write, call) => {
     const value = write.verb === "apply" ? write.value : undefined;
     return result.acknowledged.has(call) || found.get(write.name) === value;
   });
   const loss = lossIn(found, happened.reduce<State>(afterWrite, state));
-  if (loss !== undefined) fail(`${when}: ${loss} (${withoutMark(store, sign)})`);
+  if (loss !== undefined)
+    fail(
+      `${when}: ${loss} (${withoutMark(store, sign)}); its writes: ${describeWrites(writes, result)}`,
+    );
   await assertStillWorks(store, when);
   return result;
+}
+
+function describeWrites(writes: readonly OwnWrite[], result: WavesResult): string {
+  const settled = writes.flatMap(({ verb, name }, call) => {
+    if (result.acknowledged.has(call)) return `${verb} ${name} → ok`;
+    return result.rejected.has(call) ? `${verb} ${name} → rejected` : [];
+  });
+  return settled.join(", ") || "none settled";
 }
 
 /** Writes that fit and writes that cannot, alone and together. Each has a resource of its own. */
