@@ -96,6 +96,18 @@ export const errorMutants: readonly Mutant[] = [
     })),
   },
   {
+    id: "errors-name-another-backend",
+    title: "names a backend in its errors that neither its name nor its diagnostics have",
+    breaks: ["CORE-091", "CORE-060"],
+    make: inMemory((inner, reached) => ({
+      name: "outer",
+      diagnostics() {
+        reached();
+        return { ...inner.diagnostics(), backend: "outer" };
+      },
+    })),
+  },
+  {
     id: "errors-quote-values",
     title: "quotes an invalid manifest in the error message",
     breaks: ["CORE-092"],

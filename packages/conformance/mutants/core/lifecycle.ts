@@ -100,6 +100,17 @@ export const lifecycleMutants: readonly Mutant[] = [
     make: inMemory((_, reached) => ({ [Symbol.asyncDispose]: async () => reached() })),
   },
   {
+    id: "diagnostics-without-name",
+    title: "has an empty name in its diagnostics",
+    breaks: ["CORE-008"],
+    make: inMemory((inner, reached) => ({
+      diagnostics() {
+        reached();
+        return { ...inner.diagnostics(), backend: "" };
+      },
+    })),
+  },
+  {
     id: "diagnostics-count-nothing",
     title: "counts no resources in its diagnostics",
     breaks: ["CORE-008", "CORE-111"],

@@ -12,6 +12,7 @@ import {
   formatReference,
   type Outcome,
   type ResourceRef,
+  type StoreBackend,
 } from "@engenho/sdk";
 import { causeChain } from "../subject/error-line.ts";
 import { currentScope } from "../stores/leaks/requirement-scope.ts";
@@ -292,11 +293,17 @@ function cut(text: string, length: number): string {
   return text.length > length ? `${safeText(text).slice(0, length)}…` : text;
 }
 
+/** The name that an error should have. A wrapper may keep the inner one, as its diagnostics do. */
+export function expectedName(error: BackendError, backend: StoreBackend): string {
+  if (error.backend === undefined || error.backend === backend.name) return backend.name;
+  return error.backend === backend.diagnostics().backend ? error.backend : backend.name;
+}
+
 /** Fails unless the error has everything that CORE-091 requires. */
-export function assertComplete(error: BackendError, backend: string, what: string): void {
+export function assertComplete(error: BackendError, backend: StoreBackend, what: string): void {
   const { code, message, retryable } = error;
   const about = `of the error of ${what} (CORE-091)`;
-  assertEqual(error.backend, backend, `backend ${about}`);
+  assertEqual(error.backend, expectedName(error, backend), `backend ${about}`);
   assertEqual(typeof error.verb, "string", `type of the verb ${about}`);
   const isFinal = /^(?:invalid_.*|unsupported.*|not_found|closed|too_large)$/.test(code);
   assertEqual(

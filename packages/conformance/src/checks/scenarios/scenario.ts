@@ -315,7 +315,7 @@ export class Scenario implements WatchHost {
         `${what}: the error contains a value from a manifest (CORE-092): ${error.message}`,
       );
     if (this.isStress && error.code !== "locked")
-      enforcing("CORE-091", () => assertComplete(error, this.backend.name, what));
+      enforcing("CORE-091", () => assertComplete(error, this.backend, what));
     return error;
   }
 

@@ -6,6 +6,7 @@ import {
   assertEqual,
   assertRejects,
   assertResolves,
+  expectedName,
   fail,
   rejection,
 } from "../../checks/assertions.ts";
@@ -169,9 +170,10 @@ async function undeclaredVerbsAreUnsupported({ backend, capabilities }: Context)
     if (denied.has(verb)) {
       const what = `${verb}, which is not declared`;
       const expected = { outcome: "none", retryable: false, mentions: verb } as const;
-      const { message } = await assertRejects(call(backend), "unsupported", what, expected);
+      const error = await assertRejects(call(backend), "unsupported", what, expected);
+      const { message } = error;
       assert(
-        message.includes(backend.name),
+        message.includes(backend.name) || message.includes(expectedName(error, backend)),
         `${what}: the message should name the backend "${backend.name}", but it is: ${message}`,
       );
     } else {

@@ -37,7 +37,7 @@ export const errorRequirements: readonly Requirement[] = [
   coreMust({
     id: "CORE-091",
     title:
-      "Except for wrong argument types, every failure is a BackendError with a one-line message that starts with its code. The error has `verb`, `backend`, `outcome` and `retryable`.",
+      "Except for wrong argument types, every failure is a BackendError with a one-line message that starts with its code. The error has `verb`, `backend`, `outcome` and `retryable`. Its `backend` is `name`, or the name in `diagnostics`.",
     why: "Callers and operators act on the code, the outcome and `retryable`. Without them they must guess.",
     fix: "Convert the system's errors to `BackendError` in one wrapper around all verbs, and keep the original as `cause`.",
     check: errorsAreComplete,
@@ -140,7 +140,7 @@ async function errorsAreComplete({ backend }: Context): Promise<void> {
         value === undefined ? rule : undefined,
         `${what} should reject with a BackendError, but got ${String(value)}`,
       );
-    assertComplete(value, backend.name, what);
+    assertComplete(value, backend, what);
     assertEqual(
       [value.verb, value.outcome],
       [verb, "none"],

@@ -1,7 +1,7 @@
 /** CORE-060 to CORE-063: `get` and its format translations. */
 
 import { k8sJson, k8sYaml } from "@engenho/sdk";
-import { assertBytes, assertEqual, assertRejects } from "../../checks/assertions.ts";
+import { assertBytes, assertEqual, assertRejects, expectedName } from "../../checks/assertions.ts";
 import { applyNamed, applySamples, assertSamples } from "../../checks/fixtures/apply-manifests.ts";
 import { fixturesOf } from "../../checks/fixtures/fixtures.ts";
 import { keepsBytes } from "../../checks/fixtures/kind-capabilities.ts";
@@ -123,7 +123,8 @@ async function missingIsNotFound({ backend }: Context): Promise<void> {
       const call = verb === "get" ? backend.get(missing, format) : backend.delete(missing);
       const what = `${verb} of a missing resource`;
       const error = await assertRejects(call, "not_found", what, { outcome: "none", ref: missing });
-      assertEqual([error.verb, error.backend], [verb, backend.name], `${what}: verb and backend`);
+      const expected = [verb, expectedName(error, backend)];
+      assertEqual([error.verb, error.backend], expected, `${what}: verb and backend`);
     }
   assertEqual(backend.resourceCount(), 1, "resourceCount afterwards");
 }

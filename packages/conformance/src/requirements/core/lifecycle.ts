@@ -72,9 +72,10 @@ export const lifecycleRequirements: readonly Requirement[] = [
     why: "Monitoring calls `diagnostics` when a service is down. If it throws, the cause stays hidden.",
     fix: "Build the result from fields in memory. In `close`, set the state and keep those fields.",
     check: async ({ backend }) => {
+      const nameWhileOpen = backend.diagnostics().backend;
       await backend.close();
       const { state, contract, backend: name } = backend.diagnostics();
-      const expected = { state: "closed", contract: 1, name: backend.name };
+      const expected = { state: "closed", contract: 1, name: nameWhileOpen };
       assertEqual({ state, contract, name }, expected, "diagnostics after close");
     },
   }),
@@ -103,7 +104,7 @@ export const lifecycleRequirements: readonly Requirement[] = [
   coreMust({
     id: "CORE-008",
     title:
-      "`diagnostics` synchronously returns the contract version, the backend's name, its state, and the numbers of resources, watches and corrupt entries.",
+      "`diagnostics` synchronously returns the contract version, the name of the backend or of one that it wraps, its state, and the numbers of resources, watches and corrupt entries.",
     why: "Health checks call `diagnostics` often. They must not wait for a slow system or disagree with the store.",
     fix: "Return the `Diagnostics` fields from memory. The counts must equal `resourceCount` and `subscriberCount`. Servers send your own fields as JSON, so one that cannot be converted is left out, with a warning.",
     check: diagnosticsAreTrue,
@@ -149,7 +150,12 @@ async function closedVerbsReject(
 
 async function diagnosticsAreTrue(context: Context): Promise<void> {
   const { contract, backend, lastError } = context.backend.diagnostics();
-  assertEqual([contract, backend], [1, context.backend.name], "contract and name in diagnostics");
+  assertEqual(contract, 1, "contract in diagnostics");
+  // A wrapper may report the name of the backend inside it, which the suite cannot know.
+  const isNamed = [backend, context.backend.name].every(
+    (name) => typeof name === "string" && name !== "",
+  );
+  assert(isNamed, "`name`, and `backend` in diagnostics, should be non-empty strings");
   assert(
     lastError === null || typeof lastError === "string",
     "lastError is neither null nor a string",
