@@ -79,6 +79,7 @@ test("a smoke run has a yellow badge, and its failures replay at the same size",
 
 test("--smoke --list prints the basic requirements", async () => {
   const { stdout } = await runHere(["--smoke", "--list"]);
+  expect(stdout).toContain("CORE-034");
   expect(stdout).toContain("CORE-123");
   expect(stdout).not.toContain("DUR-024");
 });

@@ -74,6 +74,7 @@ export const referenceRequirements: readonly Requirement[] = [
     why: "An untrusted manifest with `..` in its name could be written outside the store.",
     fix: "Validate the reference after decoding the body and before building a path. The SDK's `checkReference` does this.",
     appliesTo: anyOf(acceptsAnything("json"), hasOwnManifests("json")),
+    cost: "basic",
     check: traversalIsRejectedInApply,
   }),
   coreMust({
