@@ -134,7 +134,7 @@ addEventListener("hashchange", showLinked);
  */
 let openedToPrint = [];
 addEventListener("beforeprint", () => {
-  openedToPrint = all("details:not([open]):has(dl, table)", HTMLDetailsElement);
+  openedToPrint = all("details:not([open]):has(dl, table, ul)", HTMLDetailsElement);
   for (const each of openedToPrint) each.open = true;
 });
 addEventListener("afterprint", () => {

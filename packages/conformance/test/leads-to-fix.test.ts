@@ -147,7 +147,7 @@ test("a shared store is told which faults were not tested", async () => {
     /^remote, shared: Restarts of the server were not tested.* restart\(\): see /m,
   );
   expect(text).toMatch(/^remote, shared: Gaps in the change stream were not .* compact\(\): see /m);
-  expect(text).not.toContain("optional hooks");
+  expect(text).not.toContain("Not tested:");
 });
 
 test.each([["list"], ["--list"]])("%s selects all that repeated filters name", async (how) => {

@@ -9,9 +9,11 @@ import fc from "fast-check";
 import type { Browser, BrowserContext, BrowserContextOptions, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { renderHtml } from "../src/report/html/page.ts";
+import { runSuite } from "../src/run/run-suite.ts";
 import { visible } from "../src/subject/visible.ts";
 import type { Report } from "../src/verdict/report.ts";
 import { noBrowser, openBrowser } from "./support/chromium.ts";
+import { fakeSubject, requirement as requirementWith } from "./support/fake-backend.ts";
 import { hostileText, hostileTexts } from "./support/hostile-text.ts";
 import { sampleReport } from "./support/sample-report.ts";
 
@@ -364,4 +366,17 @@ test("six subjects and 150 requirements are less than 300 KB, even if every one 
   const size = (shown: Report) => Buffer.byteLength(renderHtml(shown));
   expect(size(report)).toBeLessThan(200_000);
   expect(size(sampleReport(subjects, 150, () => "failed"))).toBeLessThan(300_000);
+});
+
+test.skipIf(noBrowser !== undefined)("only the limits of the run's size are folded", async () => {
+  const limited = requirementWith("T-1", (context) => {
+    context.note("there was no prlimit");
+    context.noteSize("ran 2 of 9 cases");
+  });
+  const page = await open(await runSuite([fakeSubject()], [limited], { quick: true }));
+  const limits = page.getByRole("region", { name: "Limits of this run" });
+  expect(await limits.innerText()).toContain("no prlimit");
+  expect(await limits.innerText()).not.toContain("2 of 9");
+  await limits.getByText("A quick run").click();
+  expect(await limits.innerText()).toContain("2 of 9");
 });

@@ -6,6 +6,7 @@ import { summaryLines } from "../src/cli/summary.ts";
 import { createTerminal } from "../src/cli/terminal.ts";
 import { renderReport, requirements, runSuite } from "../src/index.ts";
 import { resolveSettings } from "../src/stores/check-settings.ts";
+import { canDisconnect } from "../src/requirements/conditions.ts";
 import { inProcessExecutor } from "../src/run/executor.ts";
 import { measureSlowness } from "../src/stores/timing/machine.ts";
 import { runSuiteOn } from "../src/run/run-suite.ts";
@@ -35,9 +36,30 @@ test("one line sums up what several subjects left untested", async () => {
       /not tested/i.test(line),
     );
   expect(about(false)).toEqual([
-    "Some cases were not tested, for lack of optional hooks: fail(). The report has the details.",
+    "Not tested: a permanent failure of the system. The report has the details.",
   ]);
   expect(about(true)).toHaveLength(2);
+});
+
+test.each([
+  ["DUR-026", false],
+  ["T-1", true],
+])("after a pass of %s, the summary speaks of a connection: %s", async (id, expected) => {
+  const suite = [
+    requirement(id, () => {}),
+    requirement("T-2", () => {}, { appliesTo: canDisconnect }),
+  ];
+  const report = await runSuite([fakeSubject()], suite);
+  const text = summaryLines(report, { paint, reportPath: undefined }).join("\n");
+  expect(text.includes("lost connection")).toBe(expected);
+  expect(renderReport(report, "html")["conformance.html"]).toContain("lost connection");
+});
+
+test.each(["conformance a.ts", undefined])("a quick run says so once (%s)", async (wholeRun) => {
+  const suite = [requirement("T-1", () => {})];
+  const report = await runSuite([fakeSubject()], suite, { quick: true, full: false });
+  const lines = summaryLines(report, { paint, reportPath: undefined, wholeRun });
+  expect(lines.filter((line) => line.includes("quick"))).toHaveLength(1);
 });
 
 test("the status names what is still running", async () => {

@@ -4,8 +4,9 @@
  */
 
 import { followVerbs, followWatches, traceBackend } from "@engenho/sdk/tracing";
-import { wrapBackend } from "@engenho/sdk";
+import { createInMemoryBackend, wrapBackend } from "@engenho/sdk";
 import { describe, expect, test, vi } from "vitest";
+import { diskStore } from "../mutants/subjects/disk-store.ts";
 import { type BackendWrapper, requirements, type Subject, wrapSubject } from "../src/index.ts";
 import inMemory from "../subjects/in-memory.ts";
 import { durableMemory } from "./support/durable-memory.ts";
@@ -63,6 +64,26 @@ test("a wrapper that forgets the options of apply fails the precondition require
     filter: "CORE-044",
   });
   expect(result).toMatchObject([{ id: "CORE-044", status: "failed" }]);
+});
+
+const named: BackendWrapper = (backend) => wrapBackend(backend, { name: "audited" });
+
+test("a wrapper with a name may keep the inner one in errors and diagnostics", async () => {
+  const ids = ["CORE-005", "CORE-008", "CORE-011", "CORE-060", "CORE-091"];
+  const open = () =>
+    createInMemoryBackend({
+      capabilities: { verbs: ["apply", "get", "list", "delete", "snapshot", "restore"] },
+    });
+  const report = await runAll(requirements, wrapSubject({ name: "inner", open }, named), { ids });
+  expect(report.requirements).toMatchObject(ids.map((id) => ({ id, status: "passed" })));
+});
+
+test("a wrapper that cannot cut the power is told what to test instead", async () => {
+  const { cutPower: _cutPower, ...subject } = diskStore();
+  const report = await runAll(requirements, wrapSubject(subject, named), { ids: ["CORE-105"] });
+  expect(report.requirements).toMatchObject([
+    { status: "skipped", message: expect.stringContaining("?durability=process") },
+  ]);
 });
 
 describe("wrapSubject", () => {

@@ -21,6 +21,7 @@ import {
   verdictOf,
 } from "../report/wording.ts";
 import { requirements as suite } from "../requirements/index.ts";
+import { connectionHook, untestedWithout } from "../run/prepare/missing-hooks.ts";
 import { storeName } from "../subject/store-name.ts";
 import { covers } from "../verdict/known-failures.ts";
 import { decides, outcomeOf } from "../verdict/outcome.ts";
@@ -49,6 +50,7 @@ const fixedColumns = new Set(["passed", "failed", "skipped"]);
 export function summaryLines(report: Report, options: SummaryOptions): string[] {
   const { paint, reportPath, verbose = false, wholeRun } = options;
   const isSmall = report.settings?.quick === true || report.selection.smoke === true;
+  const endsWithSize = isSmall && wholeRun !== undefined;
   return [
     ...report.subjects.flatMap((subject) => findings(report, subject, paint)),
     "",
@@ -59,15 +61,13 @@ export function summaryLines(report: Report, options: SummaryOptions): string[] 
     ...report.subjects.flatMap((subject) => untested(report, subject, verbose)),
     ...(verbose ? [] : untestedSummary(report, reportPath)),
     ...report.subjects.flatMap(untestedFaults),
-    ...runLimits(report),
+    ...runLimits(report, endsWithSize),
     ...report.subjects.flatMap((subject) => speedAdvice(report, subject)),
     ...failedShoulds(report),
     ...report.subjects.flatMap(failoverWarning),
     "",
     verdict(report, paint) + (reportPath === undefined ? "" : ` Report: ${reportPath}`),
-    ...(isSmall && wholeRun !== undefined
-      ? [`This was a ${smallRunName(report)}. For a whole one: ${wholeRun}`]
-      : []),
+    ...(endsWithSize ? [`This was a ${smallRunName(report)}. For a whole one: ${wholeRun}`] : []),
   ];
 }
 
@@ -136,11 +136,9 @@ function otherResults(report: Report, subject: SubjectReport, paint: Paint): str
     lines.push(...replayLine(report, subject, each, paint));
   }
   const warned = subject.requirements.filter(({ warnings }) => warnings !== undefined);
-  if (warned.length > 0)
-    lines.push(
-      `  ${paint.yellow("warning")} ${someIds(warned)}`,
-      `    ${warned[0]?.warnings?.[0]}`,
-    );
+  // Many checks can meet one cause, so one example is enough. CORE-123 has a cause of its own.
+  for (const same of Map.groupBy(warned, ({ id }) => id === "CORE-123").values())
+    lines.push(`  ${paint.yellow("warning")} ${someIds(same)}`, `    ${same[0]?.warnings?.[0]}`);
   return lines;
 }
 
@@ -254,16 +252,10 @@ function untestedSummary(
   { subjects, environment }: Report,
   reportPath: string | undefined,
 ): string[] {
-  const hooksOf = (subject: SubjectReport): string[] =>
-    (subject.missingHooks ?? []).filter((hook) => faultOf(hook, subject) === undefined);
-  const hooks = new Set(subjects.filter((each) => !isShipped(each)).flatMap(hooksOf));
-  const isLimitedByAddress = subjects.filter(isShipped).flatMap(hooksOf).length > 0;
+  const cases = new Set(subjects.flatMap(untestedCases));
   const partial = subjects.flatMap(({ requirements }) => requirements).filter(({ notes }) => notes);
   const parts = [
-    ...(hooks.size > 0
-      ? [`Some cases were not tested, for lack of optional hooks: ${[...hooks].join("; ")}.`]
-      : []),
-    ...(isLimitedByAddress ? ["Some cases cannot be tested by address."] : []),
+    ...(cases.size > 0 ? [`Not tested: ${[...cases].join("; ")}.`] : []),
     ...(partial.length > 0
       ? [`The run covered only a part of ${plural(partial.length, "requirement")}.`]
       : []),
@@ -274,6 +266,17 @@ function untestedSummary(
   if (parts.length === 0) return [];
   const where = reportPath === undefined ? "--verbose" : "The report";
   return [`${parts.join(" ")} ${where} has the details.`];
+}
+
+function untestedCases(subject: SubjectReport): string[] {
+  // DUR-026 applies only if the data is in local files, and those have no connection to lose.
+  const isLocal = subject.requirements.some(
+    ({ id, status }) => id === "DUR-026" && status === "passed",
+  );
+  return (subject.missingHooks ?? [])
+    .filter((hook) => faultOf(hook, subject) === undefined)
+    .filter((hook) => !isLocal || hook !== connectionHook)
+    .map(untestedWithout);
 }
 
 /** Every shared store meets these faults in production, so their hooks are more than optional. */
@@ -298,12 +301,12 @@ function untestedFaults(subject: SubjectReport): string[] {
 }
 
 /** Whatever made this run differ from a complete one of the default size. */
-function runLimits(report: Report): string[] {
+function runLimits(report: Report, endsWithSize: boolean): string[] {
   const lines: string[] = [];
   const size = describeSize(report);
-  // The last line names a smoke run.
-  if (size !== describeSize({ full: false }) && report.selection.smoke !== true)
-    lines.push(`Ran at: ${size}`);
+  const isOnlySmall = !report.full && report.settings?.scenario === undefined;
+  const isInLastLine = report.selection.smoke === true || (endsWithSize && isOnlySmall);
+  if (size !== describeSize({ full: false }) && !isInLastLine) lines.push(`Ran at: ${size}`);
   const { skipped } = report.selection;
   if (skipped !== undefined) lines.push(`Left out by --skip: ${skipped.join(", ")}`);
   const stopped = stoppedWords(report);

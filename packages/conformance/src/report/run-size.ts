@@ -46,11 +46,7 @@ export function weakenedLines({ capabilities }: Pick<SubjectReport, "capabilitie
 
 /** One line for each missing hook and for each remark of a check. */
 export function untestedLines(subject: SubjectReport): string[] {
-  const { notJudged = [], requirements, address, program } = subject;
-  const remarks = requirements.flatMap(({ id, notes = [] }) => notes.map((note) => ({ id, note })));
-  const remarkLines = [...Map.groupBy(remarks, ({ note }) => note)].map(
-    ([note, same]) => `${same.map(({ id }) => id).join(", ")}: ${note}`,
-  );
+  const { notJudged = [], address, program } = subject;
   // The user wrote no subject, so the names of its hooks need an explanation.
   const hasNoSubjectFile = (address ?? program) !== undefined && notJudged.length > 0;
   const advice =
@@ -59,5 +55,22 @@ export function untestedLines(subject: SubjectReport): string[] {
           "these optional hooks can be supplied by a subject file; see the Subject type in @engenho/conformance",
         ]
       : [];
-  return [...notJudged.map((line) => `not tested: ${line}`), ...advice, ...remarkLines];
+  return [
+    ...notJudged.map((line) => `not tested: ${line}`),
+    ...advice,
+    ...remarkLines(subject, "notes"),
+  ];
+}
+
+/** One line for each remark, with the requirements that made it. */
+export function remarkLines(
+  { requirements }: SubjectReport,
+  field: "notes" | "sizeNotes",
+): string[] {
+  const remarks = requirements.flatMap(({ id, [field]: notes = [] }) =>
+    notes.map((note) => ({ id, note })),
+  );
+  return [...Map.groupBy(remarks, ({ note }) => note)].map(
+    ([note, same]) => `${same.map(({ id }) => id).join(", ")}: ${note}`,
+  );
 }

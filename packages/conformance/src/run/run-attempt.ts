@@ -63,7 +63,13 @@ export async function runAttempt(
   const log = comparisonLog();
   if (log !== undefined) calls.history.records = [];
   const stores = new OpenStores(prepared.subject, settings, { calls, throughHandle, leaveMarker });
-  const record: CheckRecord = { findings: [], notes: new Set(), calls, isOver: false };
+  const record: CheckRecord = {
+    findings: [],
+    notes: new Set(),
+    sizeNotes: new Set(),
+    calls,
+    isOver: false,
+  };
 
   const started = performance.now();
   const ending = await runInScope(scope, () => {
@@ -127,6 +133,7 @@ export async function runAttempt(
     consequences,
     leftOut: record.leftOut,
     notes: [...record.notes, ...notes.values()],
+    sizeNotes: [...record.sizeNotes],
     warnings: [...notes.values()],
     keptStores,
     lastFault,

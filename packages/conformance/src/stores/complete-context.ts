@@ -37,6 +37,7 @@ export function completeContext(given: CheckContext): Context {
     openMissing: missing,
     notApplicable: (reason: string) => given.skip(reason),
     note: () => {},
+    noteSize: (text: string) => given.note?.(text),
     runCase: (action: () => Promise<void>) => action(),
   };
   return extend<Context>(given, defaults, {

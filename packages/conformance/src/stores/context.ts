@@ -38,6 +38,10 @@ export interface Context extends Required<CheckContext> {
   openAnother(onStep?: StepListener): Promise<Store>;
   openRelayed(onStep?: StepListener): Promise<Store>;
   prepareRelayed(): Promise<Store>;
+  /** @param endings The endings of the names, from store-name.ts. Default: `relatedEndings`. */
+  openRelated(endings?: readonly string[]): Promise<readonly Instance[]>;
+  /** Like `note`, for what a run of the default size would not have left out. */
+  noteSize(text: string): void;
   /**
    * Runs a case that has stores of its own. If a failure may turn out to be a known one, this
    * records it and resolves, so that the other cases can find other bugs.

@@ -42,6 +42,7 @@ export interface Attempt {
   /** Why the check did not test its requirement. */
   readonly leftOut?: LeftOut | undefined;
   readonly notes?: readonly string[];
+  readonly sizeNotes?: readonly string[];
   readonly warnings?: readonly string[];
   readonly keptStores?: readonly string[];
   /** The last fault that the check injected, with a time that all processes share. */

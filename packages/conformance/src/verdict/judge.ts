@@ -109,18 +109,20 @@ function passResult(id: string, { reasons, flaky, isQuick }: Accepted): Result {
 function remarksOf(
   firsts: readonly Attempt[],
   finals: readonly Attempt[],
-): Pick<RequirementReport, "durationMs" | "notes" | "warnings" | "keptStores"> {
+): Pick<RequirementReport, "durationMs" | "notes" | "sizeNotes" | "warnings" | "keptStores"> {
   const repeated = firsts.filter((each) => !finals.includes(each));
   const excuses = repeated
     .flatMap(({ problems }) => problems.find(({ excuse }) => excuse !== undefined) ?? [])
     .map((each) => `repeated alone after an inconclusive attempt: ${excusedLine(each)}`);
   const warnings = finals.find((each) => each.warnings?.length)?.warnings;
   const notes = [...new Set([...finals.flatMap((each) => each.notes ?? []), ...excuses])];
+  const sizeNotes = [...new Set(finals.flatMap((each) => each.sizeNotes ?? []))];
   const keptStores = [...repeated, ...finals].flatMap((each) => each.keptStores ?? []);
   return {
     durationMs: finals.reduce((sum, { durationMs = 0 }) => sum + durationMs, 0),
     ...(warnings && { warnings }),
     ...(notes.length > 0 && { notes }),
+    ...(sizeNotes.length > 0 && { sizeNotes }),
     ...(keptStores.length > 0 && { keptStores }),
   };
 }

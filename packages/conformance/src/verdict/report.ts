@@ -71,6 +71,8 @@ export interface RequirementReport {
   readonly passedAlone?: true;
   /** Remarks, for example that a quick run left cases out. */
   readonly notes?: readonly string[];
+  /** The notes that only follow from a run being smaller than the default. */
+  readonly sizeNotes?: readonly string[];
   /** The notes that point to a likely bug, such as a reload that no fault explains. */
   readonly warnings?: readonly string[];
   /** Milliseconds spent opening the store and running the check. */

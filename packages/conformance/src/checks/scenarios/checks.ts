@@ -2,6 +2,7 @@
 
 import { isQuick, randomScenarios } from "../../stores/check-settings.ts";
 import { type Check, type Context, withOwnStores } from "../../stores/context.ts";
+import { addressLabel } from "../../subject/package-of.ts";
 import { Random } from "./random.ts";
 import { runScenario } from "./run-scenario.ts";
 import { resized, variation } from "./scripts.ts";
@@ -42,13 +43,19 @@ export function scenarioNeeding(
   return withOwnStores(async (context) => {
     if (hook === "outside") {
       if (context.subject.outside === undefined) requireSecondHandle(context);
-    } else if (context.subject[hook] === undefined)
-      context.skip(`the subject has no ${hook === "damage" ? "damage.truncate" : hook}()`);
+    } else if (context.subject[hook] === undefined) context.skip(lackOf(hook, context));
     else if (context.subject.reopen === undefined) context.skip("the subject has no reopen()");
     else if (hook === "cutPower" && context.subject.crash === undefined)
       context.skip("the subject has no crash()");
     await scenario(...script)(context);
   });
+}
+
+function lackOf(hook: string, { subject }: Context): string {
+  const lack = `the subject has no ${hook === "damage" ? "damage.truncate" : hook}()`;
+  // A skip does not fail the test of an address, which therefore needs no remedy.
+  if (hook !== "cutPower" || addressLabel in subject) return lack;
+  return `${lack}: add it, or test a store that does not declare power-loss durability, such as dir:./data?durability=process`;
 }
 
 function requireSecondHandle({ capabilities, subject, skip }: Context): void {
@@ -62,7 +69,8 @@ async function runFocused(context: Context, script: Script): Promise<string | un
   const isReduced = isQuick(context.size) && script.some(({ size }) => size > 1_000);
   const sized = isReduced ? resized(script, (size) => (size > 100 ? quickSize : size)) : script;
   const { unmetRequirement, notes } = await runScenario(context, 0, [...sized, verifyAll()]);
-  if (isReduced) context.note(`${context.size} mode reduced step sizes above 100 to ${quickSize}`);
+  if (isReduced)
+    context.noteSize(`${context.size} mode reduced step sizes above 100 to ${quickSize}`);
   if (unmetRequirement === undefined) for (const note of notes) context.note(note);
   return unmetRequirement;
 }
@@ -106,7 +114,7 @@ export function stressScenarios({ scripts, stepPool }: StressScenarios): Check {
       // Start with a random scenario, which has some of everything. Three seconds count as one
       // scenario on any machine.
       while (done < seconds / 3) await run(perRound - 1 + done++);
-      context.note(
+      context.noteSize(
         `${context.size} mode ran ${done} of ${perRound} scenarios, with step sizes of at most ${quickSize}`,
       );
     } else {

@@ -5,7 +5,7 @@ import { failureText } from "../failure-text.ts";
 import { type Markup, markup } from "../markup.ts";
 import { replayCommand } from "../replay-command.ts";
 import type { Report, RequirementReport, SubjectReport } from "../../verdict/report.ts";
-import { untestedLines, weakenedLines } from "../run-size.ts";
+import { remarkLines, smallRunName, untestedLines, weakenedLines } from "../run-size.ts";
 import { shortTraceLines } from "../trace-lines.ts";
 import { sentence, trace } from "./detail.ts";
 import { plural } from "../../checks/scenarios/plural.ts";
@@ -102,17 +102,24 @@ function explained({ explanation }: RequirementReport): Markup | undefined {
 }
 
 /** Missing hooks, and the remarks of checks, such as a time limit that cut one short. */
-export function untestedSection({ subjects }: Report): readonly Markup[] {
-  const items = subjects.flatMap((subject) =>
-    [...weakenedLines(subject), ...untestedLines(subject)].map(
-      (line) => markup`<li><bdi>${subject.name}</bdi>: <bdi>${line}</bdi></li>`,
-    ),
-  );
-  if (items.length === 0) return [];
+export function untestedSection(report: Report): readonly Markup[] {
+  const shown: Markup[] = [];
+  const folded: Markup[] = [];
+  for (const subject of report.subjects) {
+    const ofSize = new Set(remarkLines(subject, "sizeNotes"));
+    for (const line of [...weakenedLines(subject), ...untestedLines(subject)]) {
+      const items = ofSize.has(line) ? folded : shown;
+      items.push(markup`<li><bdi>${subject.name}</bdi>: <bdi>${line}</bdi></li>`);
+    }
+  }
+  if (shown.length + folded.length === 0) return [];
+  const summary = `A ${smallRunName(report) ?? "small run"} tries fewer and smaller cases (${plural(folded.length, "limit")})`;
+  const details = markup`<details><summary>${summary}</summary><ul class="errors">${folded}</ul></details>`;
   return [
     markup`<section aria-labelledby="untested">`,
     markup`<h2 id="untested">Limits of this run</h2>`,
-    markup`<ul class="errors">${items}</ul>`,
+    ...(shown.length === 0 ? [] : [markup`<ul class="errors">${shown}</ul>`]),
+    ...(folded.length === 0 ? [] : [details]),
     markup`</section>`,
   ];
 }

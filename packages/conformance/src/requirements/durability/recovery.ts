@@ -104,7 +104,9 @@ async function crashWhileRecovering(context: Context): Promise<void> {
   let crashPoints = 0;
   for (const write of writesOf(context)) {
     if (crashPoints > 0 && isQuick(context.size))
-      return context.note(`${context.size} mode tested the recovery from only one kind of write`);
+      return context.noteSize(
+        `${context.size} mode tested the recovery from only one kind of write`,
+      );
     const { store, lastWrite } = await openStarted(context);
     const ends: Promise<Instance>[] = [];
     let isOpening = true;

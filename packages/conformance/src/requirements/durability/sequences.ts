@@ -159,7 +159,7 @@ async function crashLargeWrites(context: Context): Promise<void> {
   await backend.close();
   await crashSequence(context, "crash", [large("a", 2 ** 20), large("b", 2 ** 20)]);
   if (isQuick(context.size))
-    return context.note(`${context.size} mode tested only the largest body`);
+    return context.noteSize(`${context.size} mode tested only the largest body`);
   await crashSequence(context, "crash", [large("a", 150_000)]);
   await crashSequence(context, "crash", [large("a", 150_000)], large("b", 1_000));
   for (const last of possibleWrites(capabilities, new Map([["a", ""]]), "short"))
@@ -191,7 +191,9 @@ function crashEverySequence(by: CrashHook, maxWrites: (full: boolean) => number)
       context.runCase(() => crashSequence(context, by, writes)),
     );
     if (chosen.length < all.length)
-      context.note(`${context.size} mode ran ${chosen.length} of ${all.length} write sequences`);
+      context.noteSize(
+        `${context.size} mode ran ${chosen.length} of ${all.length} write sequences`,
+      );
   };
   return Object.assign(withOwnStores(check), { parts: shards });
 }

@@ -127,7 +127,9 @@ const messagesOfTransaction = 8;
 function lateMessages(context: Context): readonly LongFault[] {
   const late = { ending: "hold", meanwhile: "timeout" } as const;
   if (isQuick(context.size)) {
-    context.note(`${context.size} mode aborted calls instead of waiting for the client's timeouts`);
+    context.noteSize(
+      `${context.size} mode aborted calls instead of waiting for the client's timeouts`,
+    );
     return [{ ...lostRequest, ...late, meanwhile: "other calls", call: replace, most: 2 }];
   }
   return [...writesOf(context), open, ...readsOf(context)].flatMap((call) => {

@@ -29,6 +29,13 @@ const hasSystem = ({ durability, sharing, externalWrites }: Capabilities): boole
 
 const followsSystem = ({ externalWrites }: Capabilities): boolean => externalWrites;
 
+export const connectionHook: string = "endpoint or disconnect()";
+
+const powerHook: MissingHook = {
+  hook: "cutPower() that differs from crash()",
+  untested: "power loss",
+};
+
 const candidates: readonly Candidate[] = [
   {
     hook: "reopen()",
@@ -42,8 +49,8 @@ const candidates: readonly Candidate[] = [
     fits: hasSystem,
   },
   {
-    hook: "endpoint or disconnect()",
-    untested: "recovery from a lost connection or a failover",
+    hook: connectionHook,
+    untested: "recovery from a lost connection or a failover, if the store has a server",
     members: { disconnect: placeholder },
   },
   {
@@ -104,13 +111,21 @@ export function missingHooks(
       ),
     );
   const missing = all.filter(enablesMore).map(({ hook, untested }) => ({ hook, untested }));
-  if (cutPowerIsCrash === true) {
-    missing.push({ hook: "cutPower() that differs from crash()", untested: "power loss" });
-  }
+  if (cutPowerIsCrash === true) missing.push(powerHook);
   return missing;
 }
 
-function damageCandidates({ damage }: Subject): Candidate[] {
+/** What stays untested without one of a report's `missingHooks`. */
+export function untestedWithout(hook: string): string {
+  const all = [
+    ...candidates,
+    ...damageCandidates({ damage: { truncate: placeholder } }),
+    powerHook,
+  ];
+  return all.find((each) => each.hook === hook)?.untested ?? hook;
+}
+
+function damageCandidates({ damage }: Pick<Subject, "damage">): Candidate[] {
   if (damage === undefined) return [];
   return damageHooks.map(([name, untested]) => ({
     hook: `damage.${name}()`,
