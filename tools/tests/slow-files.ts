@@ -85,6 +85,7 @@ const namesByFolder: Readonly<Record<string, readonly string[]>> = {
     "mutants/test-mutant",
     "mutants/timing",
     "network-faults",
+    "object-plugins",
     "odd-capabilities",
     "processes",
     "racing-opens",

@@ -35,6 +35,7 @@ import { errorReplyMutants } from "./external/error-replies.ts";
 import { afterFaultMutants } from "./external/after-faults.ts";
 import { layerMutants } from "./external/layers.ts";
 import { networkFaultMutants } from "./external/network-faults.ts";
+import { objectPluginMutants } from "./external/object-plugins.ts";
 import { externalMutants } from "./external/other-clients.ts";
 import { serverMutants } from "./external/servers.ts";
 import type { Mutant } from "./mutant.ts";
@@ -99,6 +100,7 @@ export const mutants: readonly Mutant[] = [
   ...networkFaultMutants,
   ...afterFaultMutants,
   ...layerMutants,
+  ...objectPluginMutants,
   ...errorReplyMutants,
   ...otherPathMutants,
   ...reportedMutants,

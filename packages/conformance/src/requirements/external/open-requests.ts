@@ -1,0 +1,45 @@
+/** EXT-022: requests that outlive their store. */
+
+import { fail, rejection } from "../../checks/assertions.ts";
+import { fixturesOf } from "../../checks/fixtures/fixtures.ts";
+import type { Context } from "../../stores/context.ts";
+import { type FetchRequest, withFetchRequests } from "../../stores/leaks/fetch-requests.ts";
+import { aiming } from "../../stores/relay/relay.ts";
+import { waitUntil } from "../../stores/timing/deadline.ts";
+import { resultTimeoutMs, withRecoveryTimeout } from "../../stores/timing/result-timeout.ts";
+
+/** How long a list gets to send its request, in milliseconds. */
+const sendMs = 400;
+
+export function closeEndsRequests(context: Context): Promise<void> {
+  // A stream or a poll may start while the store opens, so the recording starts before that.
+  return withFetchRequests((requests) => closeDuringPause(context, requests));
+}
+
+async function closeDuringPause(
+  context: Context,
+  requests: readonly FetchRequest[],
+): Promise<void> {
+  const store = await context.openRelayed();
+  const relay = aiming(store.relay);
+  const sent = (): FetchRequest[] =>
+    requests.filter(({ origin }) => Number(new URL(origin).port) === relay?.port);
+  const unanswered = (): FetchRequest | undefined =>
+    sent().find(({ completed, aborted }) => !completed && !aborted);
+  const sentBefore = sent().length;
+  if (relay === undefined || sentBefore === 0)
+    context.notApplicable("the backend does not use `fetch`");
+
+  const { kind, format } = fixturesOf(store.backend);
+  store.recordFault("the server stops answering");
+  relay.pause();
+  void rejection(store.backend.list(kind, "default", format));
+  await waitUntil(() => sent().length > sentBefore, sendMs);
+  if (unanswered() === undefined) context.notApplicable("a list sends no request");
+  await withRecoveryTimeout(rejection(store.backend.close()), "close did not settle");
+  await waitUntil(() => unanswered() === undefined, resultTimeoutMs());
+  const left = unanswered();
+  // A query may hold a secret.
+  if (left !== undefined)
+    fail(`${left.method} ${left.path.split("?")[0]} still waits for its reply after close()`);
+}

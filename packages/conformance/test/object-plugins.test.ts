@@ -1,0 +1,53 @@
+/** What the suite accepts from a plugin of `createObjectStorePlugin`, and what it warns of. */
+
+import { EventEmitter, on } from "node:events";
+import { BackendError } from "@engenho/sdk";
+import { expect, test } from "vitest";
+import { objectPlugin } from "../mutants/subjects/object-plugin.ts";
+import { remoteSubject } from "../mutants/subjects/remote/subject.ts";
+import { type RequirementReport, requirements, type Subject } from "../src/index.ts";
+import { runAll } from "./support/fake-backend.ts";
+
+async function resultOf(id: string, subject: Subject): Promise<RequirementReport | undefined> {
+  const options = { ids: [id], thoroughSeconds: 0.3, timeoutMs: 30_000 };
+  return (await runAll(requirements, subject, options)).requirements[0];
+}
+
+test.each(["CORE-025", "CORE-123", "EXT-022"])("a correct plugin passes %s", async (id) => {
+  const result = await resultOf(id, objectPlugin());
+  expect(result).toMatchObject({ status: "passed" });
+  expect(result?.notes).toBeUndefined();
+});
+
+test("a system may refuse `_` in a name", async () => {
+  const subject = objectPlugin((_, store) => {
+    if (store.includes("_")) throw new BackendError("unsupported", "invalid bucket name");
+    return {};
+  });
+  expect(await resultOf("CORE-025", subject)).toMatchObject({
+    status: "passed",
+    notes: [expect.stringContaining("could not be opened")],
+  });
+});
+
+test.each([
+  ["created", undefined],
+  ["never sent", [expect.stringContaining("`watch` yielded nothing")]],
+])("only a silent watch gets a warning (%s)", async (event, warnings) => {
+  const server = new EventEmitter();
+  const subject = objectPlugin((inner) => ({
+    create: (key, bytes, signal) =>
+      inner.create(key, bytes, signal).finally(() => server.emit("created")),
+    watch: (signal) => on(server, event, { signal }),
+  }));
+  const result = await resultOf("CORE-123", subject);
+  expect(result).toMatchObject({ status: "passed" });
+  expect(result?.warnings).toEqual(warnings);
+});
+
+test("EXT-022 does not pass a backend that never calls fetch", async () => {
+  const report = await runAll(requirements, remoteSubject({ hasEndpoint: true }), {
+    ids: ["EXT-022"],
+  });
+  expect(report.notApplicableReasons).toEqual({ "EXT-022": "the backend does not use `fetch`" });
+});
