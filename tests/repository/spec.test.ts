@@ -64,6 +64,12 @@ describe("npm run spec", () => {
     expect(withLists(filled, all)).toBe(filled);
   });
 
+  test("puts several ranges into one list", () => {
+    const spec = mark("requirements from CORE-001, CORE-003") + mark("requirements from CORE-002");
+    const all = ["CORE-001", "CORE-002", "CORE-004"].map((id) => requirement(id));
+    expect(withLists(spec, all).match(/(?<=\*\*CORE-)\d+/g)).toEqual(["001", "004", "002"]);
+  });
+
   test("refuses a requirement without a list, and a list of something else", () => {
     const spec = mark("requirements from CORE-010");
     expect(() => withLists(spec, [requirement("CORE-009")])).toThrow("no list for CORE-009");
