@@ -37,10 +37,15 @@ export async function findPlainManifest(directory: string): Promise<string | und
   return undefined;
 }
 
-export async function containsManifests(file: string): Promise<boolean> {
+export async function containsManifests(
+  file: string,
+  maxBytes: number = maxFileBytes,
+): Promise<boolean> {
   try {
-    if (!isFile(file) || statSync(file).size > maxFileBytes) return false;
-    return parseFile(file, await readText(file)).length > 0;
+    if (!isFile(file) || statSync(file).size > maxBytes) return false;
+    const text = await readText(file);
+    // Parsing costs far more than reading, and every manifest has one of these words.
+    return /kind|job/i.test(text) && parseFile(file, text).length > 0;
   } catch {
     // Other YAML and JSON files, such as package.json, are expected here.
     return false;
