@@ -18,6 +18,7 @@ import { engenho, fileWith } from "./support.ts";
 const servers = await Promise.all(
   [kubeApiserver, kubeControllerManager].map((kind) => serverForTests(kind)),
 );
+const namespaces = "/api/v1/namespaces";
 const jobs = "/apis/batch/v1/namespaces/default/jobs";
 const pods = "/api/v1/namespaces/default/pods";
 
@@ -49,7 +50,7 @@ async function withCluster(file: string, use: (api: Api) => Promise<void>): Prom
 }
 
 test.skipIf(servers.includes(undefined))(
-  "the manual's recipe starts no Pod",
+  "the manual's recipe starts no Pod, and a Namespace that was being deleted accepts objects",
   { timeout: 900_000 },
   async () => {
     const store = { routes: [{ kinds: ["Job"], store: "./jobs" }], otherwise: "./rest" };
@@ -68,6 +69,9 @@ test.skipIf(servers.includes(undefined))(
         .toContain('"type":"Complete"');
       await api.send("DELETE", `${pods}/${pod}`);
       await expect.poll(() => api.names(pods), patiently).toEqual([]);
+      // No controller finishes this deletion.
+      await api.create(namespaces, { metadata: { name: "shop" } });
+      await api.send("DELETE", `${namespaces}/shop`);
     });
 
     const succeed = async (...args: readonly string[]): Promise<string> => {
@@ -81,8 +85,13 @@ test.skipIf(servers.includes(undefined))(
     await succeed("restore", path("saved"), path("shop.snapshot"));
     const saved = await succeed("get", "jobs", "-A", "-o", "yaml", "-s", path("saved"));
     await succeed("apply", "-f", await fileWith("jobs.yaml", saved), "-s", file);
+    const shop = await succeed("get", "namespace", "shop", "-o", "yaml", "-s", path("saved"));
+    expect(shop).toContain("phase: Terminating");
+    await rm(path("rest/Namespace/_cluster/shop.envelope"));
+    await succeed("apply", "-f", await fileWith("shop.yaml", shop), "-s", file);
 
     await withCluster(file, async (api) => {
+      await api.create(`${namespaces}/shop/configmaps`, { metadata: { name: "new" } });
       await api.create(jobs, job("witness"));
       const witness = expect.stringMatching(/^witness-/);
       await expect.poll(() => api.names(pods), patiently).toContainEqual(witness);
