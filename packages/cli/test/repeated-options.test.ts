@@ -23,3 +23,24 @@ test("selectors are joined, and an equal value may be repeated", async () => {
   const args = ["get", "cm", "-l", "a=x", "-l", "b=x", "-o", "name", "-o", "name", "-s", store];
   expect(await engenho(...args)).toMatchObject({ status: 0, stdout: "configmap/both", stderr: "" });
 });
+
+test.each([
+  ["env=prod", "env=dev", ["dev-db", "dev-web"]],
+  ["app=web, env == prod", "env=dev", ["dev-web"]],
+  ["app in (web,cache),env=prod", "env=dev,!old", ["dev-web"]],
+  ["env=prod", "env!=test", ["prod-web"]],
+  ["env=prod", "", ["prod-web"]],
+  ["app=web", "env=prod,env=dev", []],
+])("-l '%s' -l '%s' selects %j", async (first, second, expected) => {
+  const store = await storeWith(
+    configMap("dev-db, labels: { env: dev, app: db }") +
+      configMap("dev-web, labels: { env: dev, app: web }") +
+      configMap("prod-web, labels: { env: prod, app: web }"),
+  );
+  expect(
+    await engenho("get", "cm", "-l", first, "-l", second, "-oname", "-s", store),
+  ).toMatchObject({
+    status: 0,
+    stdout: expected.map((name) => `configmap/${name}`).join("\n"),
+  });
+});
