@@ -184,7 +184,9 @@ test("a sealed file is restored and checked, and a catalog is named as one", asy
   expect(await engenho("restore", target, file)).toMatchObject({ status: 0 });
   expect(await engenho("diff", target, file, "--exact")).toMatchObject({ status: 0 });
   await writeFile(file, replaced(await readFile(file), "blue", "glue"));
-  expect((await engenho("restore", "memory:", file)).stderr).toContain("--skip-hash-check");
+  expect((await engenho("restore", "memory:", file)).stderr).toMatch(
+    /another program has edited.*--skip-hash-check/,
+  );
   expect(await engenho("restore", "memory:", file, "--skip-hash-check")).toMatchObject({
     status: 0,
   });

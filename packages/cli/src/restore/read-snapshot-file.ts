@@ -55,8 +55,9 @@ export function verified(
     return { ...snapshot, entries, bytes: encodeSnapshot(entries) };
   }
   if (isDryRun) warnOfDamagedManifests(entries, terminal);
+  const doubt = "a file that another program has edited looks the same";
   const fix = "use another backup, or restore this one into a new directory with --skip-hash-check";
-  throw new BackendError("corrupt", `${hashProblem(file)}; ${fix}`);
+  throw new BackendError("corrupt", `${hashProblem(file)} (${doubt}); ${fix}`);
 }
 
 /** Leaves out the entries of a damaged file for which a store would refuse all of it. */
