@@ -24,7 +24,7 @@ let project: string;
 beforeAll(async () => {
   project = await mkdtemp(join(tmpdir(), "engenho-outside-"));
   const dependencies = inject("packedPackages")
-    .filter(({ name }) => name === "@engenho/sdk" || name === "@engenho/conformance")
+    .filter(({ name }) => ["@engenho/sdk", "@engenho/conformance", "@engenho/faces"].includes(name))
     .map(({ name, tarball }) => [name, `file:${tarball}`]);
   const manifest = {
     private: true,
@@ -68,6 +68,36 @@ await store[Symbol.asyncDispose]();
   ];
   const { code, output } = await runCommand("tsc", [...args, "without-node.ts"], project);
   expect(code, output).toBe(0);
+});
+
+test("each stub starts in a cluster with its face, and rejects calls", async () => {
+  const source = `import { Cluster, faces, prescribedHomelab, topologies } from "@engenho/faces";
+import * as stubs from "@engenho/sdk/stub";
+const ref = { kind: "Pod", name: "web" };
+for (const [face, stub] of [
+  [faces.pureRaft("a"), stubs.raftStub()],
+  [faces.kubernetes("b"), stubs.kubeApiserverStub()],
+  [faces.nomad("c"), stubs.nomadHttpStub()],
+  [faces.systemd("d"), stubs.systemdDbusStub()],
+  [faces.bareMetalSupervisor("e"), stubs.supervisedSystemdStub()],
+] as const) {
+  const builder = Cluster.builder().strategy(prescribedHomelab).topology(topologies.quorum3M);
+  const cluster = await builder.face(face).withFaceBackend(stub).start();
+  const calls = [cluster.get(ref, "yaml"), stub.get(ref, "yaml"), stub.get()];
+  console.log(...(await Promise.all(calls.map((call) => call.catch((error) => error.code)))));
+}
+`;
+  await writeFile(join(project, "stubs.ts"), source);
+  const args = ["--noEmit", "--strict", "--module", "nodenext", "--target", "es2024"];
+  const checked = await runCommand("tsc", [...args, "stubs.ts"], project);
+  expect(checked.code, checked.output).toBe(0);
+  const { output } = await runCommand(
+    process.execPath,
+    ["stubs.ts"],
+    project,
+    outsideEnvironment(),
+  );
+  expect(output).toBe("unsupported unsupported unsupported\n".repeat(5));
 });
 
 test("a program can run the suite on a published mutant", async () => {

@@ -11,7 +11,7 @@ import {
 } from "@engenho/sdk/stub";
 import { describe, expect, test } from "vitest";
 
-const stubs: readonly (readonly [name: string, make: () => StoreBackend])[] = [
+const stubs: readonly (readonly [name: string, make: () => StubBackend])[] = [
   ["raft-coming-soon", () => new StubBackend("raft-coming-soon")],
   ["etcd-raft", raftStub],
   ["kube-apiserver", kubeApiserverStub],
@@ -21,7 +21,7 @@ const stubs: readonly (readonly [name: string, make: () => StoreBackend])[] = [
 ];
 
 const ref = { kind: "Pod", name: "nginx", namespace: "default" };
-const calls: Readonly<Record<Verb, (stub: StoreBackend) => Promise<unknown>>> = {
+const calls: Readonly<Record<Verb, (stub: StubBackend) => Promise<unknown>>> = {
   apply: (stub) => stub.apply("native", new Uint8Array(0)),
   get: (stub) => stub.get(ref, "yaml"),
   list: (stub) => stub.list("Job", undefined, "hcl"),

@@ -3,7 +3,7 @@
 import type { ResourceFormat, StoreBackend } from "@engenho/sdk";
 import { unitGroup } from "@engenho/sdk/internal";
 import { faceError } from "../face-error.ts";
-import { entryOf, formatsOf } from "../mix/kinds.ts";
+import { entryOf, formatsOf, isStub } from "../mix/kinds.ts";
 
 /** The system whose resources a face is for, with the field names of the Rust implementation. */
 export type FaceKind =
@@ -80,7 +80,7 @@ const typical: Readonly<Record<FaceKind["protocol"], readonly [kind: string, Res
 
 /**
  * @throws BackendError `face_backend_mismatch` if the backend cannot hold the face's typical
- *   resource.
+ *   resource. A stub fits every face.
  */
 export function checkBackend(
   { name, kind: { protocol } }: FaceDeclaration,
@@ -88,6 +88,7 @@ export function checkBackend(
 ): void {
   if (!Object.hasOwn(typical, protocol))
     throw new TypeError(`protocol must be one of ${Object.keys(typical).join(", ")}`);
+  if (isStub(backend)) return;
   const [kind, format] = typical[protocol];
   if (entryOf(backend, kind) !== undefined && formatsOf(backend, kind).includes(format)) return;
   const needed = kind === "*" ? "every kind" : `${kind} in ${format}`;

@@ -159,3 +159,8 @@ function allOf(patterns: readonly string[]): string | undefined {
 function nameOf(kind: string): string {
   return kind === otherKinds ? "an unlisted kind" : kind;
 }
+
+/** Goes by the capabilities, so that it also finds a stub inside a face or a wrapper. */
+export function isStub({ capabilities }: StoreBackend): boolean {
+  return capabilities.verbs.length === 0;
+}

@@ -9,7 +9,7 @@ import { StubBackend } from "./stub-backend.ts";
  * A stub named `etcd-raft`. For a working backend, use `@engenho/backend-raft`.
  *
  * @example
- * const backend: StoreBackend = raftStub();
+ * const backend = raftStub();
  * await backend.get(ref, "yaml"); // rejects: [unsupported] etcd-raft: get: this is a stub …
  */
 export function raftStub(): StubBackend {

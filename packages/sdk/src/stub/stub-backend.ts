@@ -4,9 +4,17 @@ import {
   BackendError,
   defaultCapabilities,
   type Capabilities,
+  type DeleteOptions,
   type Diagnostics,
+  type ListOptions,
+  type ReadOptions,
+  type ResourceFormat,
+  type ResourceRef,
+  type RestoreOptions,
   type StoreBackend,
   type Verb,
+  type WatchOptions,
+  type WriteOptions,
 } from "../contract/index.ts";
 
 /**
@@ -40,31 +48,41 @@ export class StubBackend implements StoreBackend {
     this.name = name;
   }
 
-  apply(): Promise<never> {
+  apply(_format?: ResourceFormat, _body?: Uint8Array, _options?: WriteOptions): Promise<never> {
     return this.#refuse("apply");
   }
 
-  get(): Promise<never> {
+  get(_ref?: ResourceRef, _format?: ResourceFormat, _options?: ReadOptions): Promise<never> {
     return this.#refuse("get");
   }
 
-  list(): Promise<never> {
+  list(
+    _kind?: string,
+    _namespace?: string,
+    _format?: ResourceFormat,
+    _options?: ListOptions,
+  ): Promise<never> {
     return this.#refuse("list");
   }
 
-  delete(): Promise<never> {
+  delete(_ref?: ResourceRef, _options?: DeleteOptions): Promise<never> {
     return this.#refuse("delete");
   }
 
-  watch(): Promise<never> {
+  watch(
+    _kind?: string,
+    _namespace?: string,
+    _format?: ResourceFormat,
+    _options?: WatchOptions,
+  ): Promise<never> {
     return this.#refuse("watch");
   }
 
-  snapshot(): Promise<never> {
+  snapshot(_options?: ReadOptions): Promise<never> {
     return this.#refuse("snapshot");
   }
 
-  restore(): Promise<never> {
+  restore(_snapshot?: Uint8Array, _options?: RestoreOptions): Promise<never> {
     return this.#refuse("restore");
   }
 
