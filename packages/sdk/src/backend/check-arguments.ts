@@ -97,6 +97,7 @@ function checkCount(what: string, count: number | undefined): void {
 function wrong(what: string, wanted: string, value: unknown): never {
   // Do not quote arbitrary strings: one passed in place of bytes may be a manifest with secrets.
   const isHarmless = value === "" || value === "absent";
-  const found = value === null ? "null" : isHarmless ? JSON.stringify(value) : typeof value;
+  const isPlain = value === null || typeof value === "number";
+  const found = isPlain ? String(value) : isHarmless ? JSON.stringify(value) : typeof value;
   throw new TypeError(`${what} must be ${wanted}, not ${found}`);
 }
