@@ -6,7 +6,7 @@
 import { join } from "node:path";
 import { type DamagedEntry, type LoadedStore, referenceKey } from "@engenho/sdk";
 import type { Layout } from "./layout.ts";
-import type { FoundFile, FoundProblem, FoundTree } from "./load-tree.ts";
+import type { FoundDamage, FoundFile, FoundTree } from "./load-tree.ts";
 
 /** @param root Used to build absolute paths for messages. */
 export function foundEntries(root: string, layout: Layout, found: FoundTree): LoadedStore {
@@ -25,11 +25,11 @@ export function foundEntries(root: string, layout: Layout, found: FoundTree): Lo
 export function damagedFile(
   root: string,
   layout: Layout,
-  { path, reason }: FoundProblem,
+  { path, ...failure }: FoundDamage,
 ): DamagedEntry {
   return {
     where: join(root, path),
-    reason,
+    ...failure,
     known: layout.knownReference(path),
     mayBe: (ref) => layout.mayHold(path, ref),
     isPlaceOf: (ref) => layout.isPlaceOf(path, ref),
@@ -39,11 +39,11 @@ export function damagedFile(
 function unreadableDirectory(
   root: string,
   layout: Layout,
-  { path, reason }: FoundProblem,
+  { path, ...failure }: FoundDamage,
 ): DamagedEntry {
   return {
     where: join(root, path),
-    reason,
+    ...failure,
     known: layout.knownBelow(path),
     mayBe: (ref) => layout.mayBeBelow(ref, path),
   };

@@ -1,11 +1,18 @@
 /** Converts system errors to `BackendError`. */
 
-import { BackendError } from "@engenho/sdk";
+import { BackendError, type DamagedEntry } from "@engenho/sdk";
 import { fileError as fsError } from "@engenho/sdk/files";
 import type { TreeProblem } from "./commit/tree-problem.ts";
 import { errnoOf } from "./errno.ts";
 
 export { fsError };
+
+export type ReadFailure = Pick<DamagedEntry, "reason" | "denied">;
+
+/** Tells a file that may be intact from one that is damaged. */
+export function readFailure({ code, reason }: BackendError): ReadFailure {
+  return code === "permission_denied" ? { reason, denied: true } : { reason };
+}
 
 /**
  * Whether the process ran out of file descriptors or memory, which says nothing about the file

@@ -9,7 +9,7 @@ import {
 } from "@engenho/sdk";
 import { mapLimited } from "@engenho/sdk/internal";
 import { errnoOf } from "./errno.ts";
-import { fsError, isResourceExhaustion } from "./fs-error.ts";
+import { fsError, isResourceExhaustion, type ReadFailure, readFailure } from "./fs-error.ts";
 import { attributesFile } from "./git-attributes.ts";
 import { envelopeExtension, type Layout, type PlacedFile, storePath } from "./layout.ts";
 import { lockFile } from "./root-lock.ts";
@@ -41,6 +41,9 @@ export interface FoundProblem {
   readonly reason: string;
 }
 
+/** A file or directory that cannot be read. */
+export type FoundDamage = FoundProblem & ReadFailure;
+
 /** Entries in the root that the store ignores. */
 export interface SkippedFiles {
   /** The total number of ignored entries. */
@@ -53,9 +56,9 @@ export interface SkippedFiles {
 export interface FoundTree {
   readonly files: readonly FoundFile[];
   /** Files that are named like resources but cannot be read as one. */
-  readonly damaged: readonly FoundProblem[];
+  readonly damaged: readonly FoundDamage[];
   /** Directories that may hold resources but cannot be listed. */
-  readonly unreadable: readonly FoundProblem[];
+  readonly unreadable: readonly FoundDamage[];
   readonly skipped: SkippedFiles;
   /** The roots of other stores. They also count as skipped. */
   readonly innerStores: readonly string[];
@@ -116,7 +119,7 @@ export async function loadTree(
   // The layout learns of all directories first, because a file may name a kind of another one.
   for (const directory of walk.directories) layout.spell(`${directory}/`);
   const files: FoundFile[] = [];
-  const damaged: FoundProblem[] = [];
+  const damaged: FoundDamage[] = [];
   const skipped = walk.skipped;
   const count = walk.envelopes.reduce((sum, { names }) => sum + names.length, 0);
   let read = 0;
@@ -132,7 +135,7 @@ export async function loadTree(
         skipped.push({ path, reason: "its name is not UTF-8, or it vanished" });
       else if (errno === "ELOOP") skipped.push({ path, reason: "a symbolic link" });
       else if (isForeignIfUnreadable(path)) skipped.push({ path, reason: "not a resource" });
-      else damaged.push({ path, reason: reasonOf(error) });
+      else damaged.push({ path, ...readFailure(fsError(error, "read it")) });
     }
     if (++read % progressStep === 0 && read < count) onProgress({ found: count, read });
   };
@@ -153,10 +156,10 @@ export async function loadTree(
   const items = skipped.slice(0, listedSkips);
   return {
     files,
-    damaged: damaged.map(({ path, reason }) => ({ path: layout.adoptDamaged(path), reason })),
-    unreadable: walk.unreadable.map(({ path, reason }) => ({
+    damaged: damaged.map((file) => ({ ...file, path: layout.adoptDamaged(file.path) })),
+    unreadable: walk.unreadable.map(({ path, ...failure }) => ({
       path: layout.spell(`${path}/`).slice(0, -1),
-      reason,
+      ...failure,
     })),
     skipped: { count: skipped.length, items },
     innerStores: walk.innerStores.sort(),
@@ -207,7 +210,7 @@ interface Walk {
   /** All directories except the root and those of inner stores. */
   readonly directories: string[];
   readonly innerStores: string[];
-  readonly unreadable: FoundProblem[];
+  readonly unreadable: FoundDamage[];
   readonly skipped: FoundProblem[];
 }
 
@@ -262,7 +265,7 @@ async function listDirectory(
     if (errnoOf(error) === "ENOENT") {
       walk.skipped.push({ path: directory, reason: "its name is not UTF-8, or it vanished" });
     } else {
-      walk.unreadable.push({ path: directory, reason: failure.reason });
+      walk.unreadable.push({ path: directory, ...readFailure(failure) });
     }
     return undefined;
   }
@@ -309,10 +312,6 @@ export function pathIn(directory: string, name: string): string {
 function reasonToSkip(name: string): string | undefined {
   if (name.startsWith(".")) return "a hidden name";
   return name === lostAndFound ? "reserved by the filesystem" : undefined;
-}
-
-function reasonOf(error: unknown): string {
-  return fsError(error, "read it").reason;
 }
 
 function byPath(a: { readonly path: string }, b: { readonly path: string }): number {

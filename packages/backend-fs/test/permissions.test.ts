@@ -41,7 +41,7 @@ test("an unreadable file is reported as corrupt, and a write repairs it", async 
   const reason = "cannot read it: permission denied (EACCES)";
   expect(await inspect(root)).toEqual({
     resources: 1,
-    damaged: [{ where: join(root, "Pod/default/a.envelope"), reason }],
+    damaged: [{ where: join(root, "Pod/default/a.envelope"), reason, denied: true }],
     get: "corrupt",
     list: "corrupt",
     listDefault: "corrupt",
@@ -56,7 +56,7 @@ test("an unreadable directory is reported as corrupt, and a write cannot repair 
   const reason = `cannot list ${join(root, "Pod/default")}: permission denied (EACCES)`;
   expect(await inspect(root)).toEqual({
     resources: 0,
-    damaged: [{ where: join(root, "Pod/default"), reason }],
+    damaged: [{ where: join(root, "Pod/default"), reason, denied: true }],
     get: "corrupt",
     list: "corrupt",
     listDefault: "corrupt",

@@ -106,8 +106,9 @@ export class Records {
         entries.push((await this.read(ref)) as StoredEntry);
       } catch (error) {
         const { reason } = BackendError.from(error);
+        const denied = fileError(error, "read it").code === "permission_denied";
         const known = { kind, name, namespace: namespace ?? null };
-        damaged.push({ where: join(this.#directory, file), reason, known, ref });
+        damaged.push({ where: join(this.#directory, file), reason, denied, known, ref });
       }
     }
     return { entries, damaged };

@@ -1,7 +1,7 @@
 /** A directory store is read where it lies: without the right to write, and in a git clone. */
 
 import { execFileSync, spawnSync } from "node:child_process";
-import { readFile, rm, symlink, writeFile } from "node:fs/promises";
+import { chmod, readFile, rm, symlink, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { openStore } from "../src/index.ts";
@@ -34,6 +34,45 @@ function makeReadOnly(directory: string): void {
   execFileSync("chmod", ["-R", "a+rX,a-w", directory]);
   onTestFinished(() => void execFileSync("chmod", ["-R", "u+w", directory]));
 }
+
+function giveToReader(directory: string): void {
+  if (user.uid !== undefined) execFileSync("chown", ["-R", String(user.uid), directory]);
+}
+
+test("no command advises deleting a file that may not be read", async () => {
+  const store = { routes: [{ kinds: "ConfigMap", store: "./a" }], otherwise: "./b" };
+  const faces = [{ name: "shop", protocol: "kubernetes", store }];
+  const mix = await filled(await fileWith("mix.yaml", JSON.stringify({ faces })), configMap("one"));
+  giveToReader(dirname(mix));
+  const file = join(dirname(mix), "a/ConfigMap/default/one.envelope");
+  await chmod(file, 0);
+  for (const { stdout, stderr } of [
+    asReader("doctor", mix),
+    asReader("get", "cm", "one", "-s", mix),
+  ]) {
+    expect(stdout + stderr).toMatch(/one\.envelope.*correct its owner or mode/);
+    expect(stdout + stderr).not.toMatch(/one\.envelope.*delete/);
+  }
+  await chmod(file, 0o600);
+  expect(asReader("doctor", mix).status).toBe(0);
+});
+
+test("doctor reports a writable directory that no writer can open, and a dry run warns", async () => {
+  const store = await storeWith(configMap("one"));
+  const snapshot = join(await temporaryDirectory(), "snapshot");
+  await engenho("snapshot", store, snapshot);
+  for (const directory of [store, dirname(snapshot)]) giveToReader(directory);
+  await chmod(join(store, "_lock"), 0o400);
+  expect(asReader("doctor", store)).toMatchObject({
+    status: 3,
+    stdout: expect.stringMatching(/^problem .*correct the owner or mode/m),
+  });
+  makeReadOnly(store);
+  expect(asReader("restore", store, snapshot, "--replace", "--dry-run")).toMatchObject({
+    status: 0,
+    stderr: expect.stringMatching(/^warning: .*it can only be read/m),
+  });
+});
 
 test("a read-only directory is read, unless it is open for writing", async () => {
   const store = await storeWith(configMap("one"));

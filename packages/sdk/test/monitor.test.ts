@@ -16,6 +16,7 @@ async function monitored() {
   });
   const kinds = vi.spyOn(store as Required<typeof store>, "kinds");
   return {
+    store,
     clock,
     lines,
     monitor,
@@ -54,6 +55,17 @@ test("a store that comes and goes fills no log, and the last line is true", asyn
   expect(lines).toHaveLength(10);
   await clock.move(61_000);
   expect(lines.slice(10)).toEqual(["error: the store is unavailable: no connection"]);
+});
+
+test("the log does not advise deleting an entry to which access was denied", async () => {
+  const { store, clock, lines } = await monitored();
+  const diagnostics = {
+    ...store.diagnostics(),
+    damaged: [{ where: "a", reason: "no", denied: true }],
+  };
+  vi.spyOn(store, "diagnostics").mockReturnValue(diagnostics);
+  await clock.move(2_000);
+  expect(lines).toEqual([expect.stringContaining("no; correct its owner or mode")]);
 });
 
 test("a healthy store is not called", async () => {

@@ -6,7 +6,7 @@ import { checkReference, decodeEnvelope } from "@engenho/sdk";
 import type { DurableTree } from "../durable-tree.ts";
 import { modifiedOf } from "../file-operations.ts";
 import { errnoOf } from "../errno.ts";
-import { fsError, isResourceExhaustion } from "../fs-error.ts";
+import { fsError, isResourceExhaustion, readFailure } from "../fs-error.ts";
 import { maxFileBytes, isForeignIfUnreadable } from "../load-tree.ts";
 import { readRegularFile } from "../read-regular-file.ts";
 import type { FileStamp, Observation } from "./known-files.ts";
@@ -40,6 +40,6 @@ export async function inspectFile(
     if (["ENOENT", "ELOOP", "ENOTDIR"].includes(errnoOf(error) ?? "")) return undefined;
     const failure = fsError(error, "read it");
     if (failure.code === "conflict" || isForeignIfUnreadable(path)) return undefined;
-    return { type: "damage", reason: failure.reason, ...stamp };
+    return { type: "damage", ...readFailure(failure), ...stamp };
   }
 }

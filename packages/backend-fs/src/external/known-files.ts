@@ -6,6 +6,7 @@
 import { join } from "node:path";
 import { referenceKey, type ResourceRef, type StoreChange } from "@engenho/sdk";
 import { damagedFile } from "../found-entries.ts";
+import type { ReadFailure } from "../fs-error.ts";
 import type { FoundTree } from "../load-tree.ts";
 import { revisionOf } from "../revision-clock.ts";
 import type { StoreIndex } from "../store-index.ts";
@@ -21,7 +22,7 @@ export interface FileStamp {
 export type Observation = FileStamp &
   (
     | { readonly type: "resource"; readonly ref: ResourceRef; readonly envelope: Uint8Array }
-    | { readonly type: "damage"; readonly reason: string }
+    | ({ readonly type: "damage" } & ReadFailure)
   );
 
 interface KnownFile extends FileStamp {
@@ -122,15 +123,14 @@ export class KnownFiles {
   #damaged(
     path: string,
     before: KnownFile | undefined,
-    { modified, size, reason }: Observation & { readonly type: "damage" },
+    { modified, size, reason, denied }: Observation & { readonly type: "damage" },
   ): Changes {
     this.#files.set(path, { ref: undefined, modified, size });
     this.#index.setDamaged(path);
     if (before?.ref !== undefined && !this.#index.layout.mayHold(path, before.ref))
       return undefined;
-    return [
-      { type: "damage", damaged: damagedFile(this.#root, this.#index.layout, { path, reason }) },
-    ];
+    const damaged = damagedFile(this.#root, this.#index.layout, { path, reason, denied });
+    return [{ type: "damage", damaged }];
   }
 
   #holds(

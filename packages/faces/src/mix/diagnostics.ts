@@ -22,7 +22,7 @@ export function joinDiagnostics(
     backend: part.name,
   }));
   const damaged = parts.flatMap((part) =>
-    part.damaged.map(({ where, reason }) => ({ where: `${part.backend}: ${where}`, reason })),
+    part.damaged.map((entry) => ({ ...entry, where: `${part.backend}: ${entry.where}` })),
   );
   // `failed` means that no operation works, which is not true while one part is healthy.
   const hasFailed = parts.every((part) => part.state === "failed");

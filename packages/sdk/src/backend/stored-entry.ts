@@ -39,6 +39,8 @@ export interface DamagedEntry {
   readonly where: string;
   /** What is wrong with it, in one line. */
   readonly reason: string;
+  /** True if access to it was denied. It may be intact, so no message advises deleting it. */
+  readonly denied?: boolean | undefined;
   /** The known parts of its reference. An omitted field is unknown. */
   readonly known: {
     /** The kind, if the location reveals it. */

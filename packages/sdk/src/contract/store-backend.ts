@@ -50,6 +50,8 @@ export interface Diagnostics {
     readonly where: string;
     /** What is wrong with it, in one line. */
     readonly reason: string;
+    /** True if access to it was denied. It may be intact, so correct its permissions instead. */
+    readonly denied?: boolean | undefined;
   }[];
   /** Backend-specific fields. */
   readonly [extra: string]: unknown;

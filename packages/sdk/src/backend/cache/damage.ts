@@ -3,6 +3,9 @@
 import { BackendError, type ResourceRef } from "../../contract/index.ts";
 import type { DamagedEntry } from "../stored-entry.ts";
 
+/** What to do about a `denied` entry. An open store does not read it again. */
+export const deniedAdvice = "correct its owner or mode, and restart any server of this store";
+
 /** The corrupt entries of a store. Writing or deleting the resource clears its entry. */
 export class Damage {
   #entries: readonly DamagedEntry[] = [];
@@ -80,6 +83,7 @@ function isRepairedBy({ known, isPlaceOf }: DamagedEntry, ref: ResourceRef): boo
   return known.kind !== undefined && known.name !== undefined && known.namespace !== undefined;
 }
 
-function corrupt({ where, reason }: DamagedEntry): BackendError {
-  return new BackendError("corrupt", `${where} cannot be read: ${reason}`);
+function corrupt({ where, reason, denied }: DamagedEntry): BackendError {
+  const details = denied === true ? { cause: new BackendError("permission_denied", reason) } : {};
+  return new BackendError("corrupt", `${where} cannot be read: ${reason}`, details);
 }
