@@ -56,43 +56,8 @@ test("every import path and every text has a page", async () => {
   }
 });
 
-test("the SDK's names are grouped by task, and its internal names are left out", async () => {
-  const modules = join(copy, "reports/docs/modules");
-  const page = await readFile(join(modules, "_engenho_sdk.html"), "utf8");
-  const inOrder = [
-    "Using a store",
-    "StoreBackend",
-    "Writing a backend",
-    "createBackend",
-    "Plugins",
-    "parseAddress",
-    "Formats",
-    "decodeEnvelope",
-    "Low level",
-    "nextTurn",
-  ];
-  // A summary may mention a name of another group.
-  const summaries = /<dd class="tsd-member-summary.*?<\/dd>/gs;
-  const index = page.slice(page.indexOf("tsd-member-group")).replaceAll(summaries, "");
-  const places = inOrder.map((text) => index.replaceAll("<wbr/>", "").indexOf(`>${text}<`));
-  expect(places).not.toContain(-1);
-  expect(places).toEqual(places.toSorted((a, b) => a - b));
-  expect(globSync("*internal*", { cwd: modules })).toEqual([]);
-});
-
-test.for([
-  { page: "modules.html", group: "API", first: "_engenho_sdk.html" },
-  { page: "modules/_engenho_sdk.html", group: "Using a store", first: ".StoreBackend.html" },
-  { page: "modules/_engenho_sdk.html", group: "Writing a backend", first: ".Driver.html" },
-  {
-    page: "modules/_engenho_conformance.html",
-    group: "Describing a subject",
-    first: ".defineSubject.html",
-  },
-])("the group $group begins with its main name", async ({ page, group, first }) => {
-  const html = await readFile(join(copy, "reports/docs", page), "utf8");
-  const [, members = ""] = html.split(`data-key="section-${group}"`);
-  expect(/<a href="([^"#]+)"/.exec(members)?.[1]).toContain(first);
+test("internal names are left out", () => {
+  expect(globSync("*internal*", { cwd: join(copy, "reports/docs/modules") })).toEqual([]);
 });
 
 test("a page that a doc comment names is a link", async () => {

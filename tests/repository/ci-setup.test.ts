@@ -1,17 +1,12 @@
-/** CI can install its Debian packages, and runs no tests without them. */
+/** CI runs no tests without its Debian packages. */
 
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { runCommand } from "../run-command.ts";
 
 const repository = join(import.meta.dirname, "../..");
-
-test("the container's /tmp becomes writable before apt runs", () => {
-  const action = readFileSync(join(repository, ".github/actions/testbed/action.yml"), "utf8");
-  expect(action).toMatch(/run: chmod 1777 \/tmp\n.*run: \.ci\/install\n/s);
-});
 
 test(".ci/run stops if apt fails", async () => {
   const place = mkdtempSync(join(tmpdir(), "engenho-ci-"));

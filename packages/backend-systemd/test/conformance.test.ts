@@ -1,17 +1,15 @@
 /** The conformance suite for units and for Pods, on a real systemd. */
 
 import { conformance } from "@engenho/conformance/vitest";
-import { expect, test } from "vitest";
+import { test } from "vitest";
 
 // Import this before the backend: it patches node:fs, and the SDK captures those functions when it
 // loads.
 await import("./volatile-disk.ts");
 const { problem } = await import("./support.ts");
 
-test("a systemd is available for the suite", ({ skip }) => {
-  skip(problem !== undefined, problem);
-  expect(problem).toBeUndefined();
-});
+// oxlint-disable-next-line vitest/no-conditional-tests, vitest/expect-expect -- It only reports the skip.
+if (problem !== undefined) test("the suite on systemd", ({ skip }) => skip(problem));
 
 // All stores share one systemd, which scans all their files whenever it loads a unit.
 if (problem === undefined) {

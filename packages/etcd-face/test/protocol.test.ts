@@ -152,16 +152,16 @@ describe("memory", () => {
     await client.put("a", "x");
     expect(await client.put("b", "x".repeat(2_000))).toBeGreaterThan(0);
   });
+});
 
-  test("is not kept by cancelled calls, which do not close the connection", async () => {
-    const { client } = await serve(await memory());
-    for (let round = 0; round < 15; round++) {
-      const streams = Array.from({ length: 100 }, () => client.watch().stream);
-      await Promise.all(streams.map((stream) => once(stream, "response")));
-      for (const stream of streams) stream.close(constants.NGHTTP2_CANCEL);
-    }
-    expect(await client.put("a", "1")).toBeGreaterThan(0);
-  });
+test("many cancelled calls do not close the connection", async () => {
+  const { client } = await serve(await memory());
+  for (let round = 0; round < 15; round++) {
+    const streams = Array.from({ length: 100 }, () => client.watch().stream);
+    await Promise.all(streams.map((stream) => once(stream, "response")));
+    for (const stream of streams) stream.close(constants.NGHTTP2_CANCEL);
+  }
+  expect(await client.put("a", "1")).toBeGreaterThan(0);
 });
 
 describe("a lease", () => {
