@@ -6,6 +6,7 @@ import { type BackendOptions, systemClock } from "../backend/index.ts";
 import { observed } from "../backend/observed.ts";
 import type { StoreBackend } from "../contract/index.ts";
 import { checkObjectStore } from "./check-server.ts";
+import { Connections } from "./connections.ts";
 import { LogDriver } from "./log-driver.ts";
 import { positionOf } from "./log-state.ts";
 import type { ServerObjects } from "./object-server.ts";
@@ -67,6 +68,7 @@ export async function createObjectStoreBackend(
   const slowsDown = options.pollMs === undefined;
   const store = observed("objects", objects);
   const driver = new LogDriver(store, { create, readOnly, purge, pollMs, slowsDown, watch, clock });
+  if (objects instanceof Connections) objects.onDrop = () => driver.noteDisconnect();
   const backend = await createOwnBackend(driver, {
     // Each poll already shows whether the system answers.
     idleSyncMs: Infinity,

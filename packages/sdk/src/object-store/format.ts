@@ -11,12 +11,13 @@ const formatLine = "engenho-object-store v1\n";
  * Checks the store's version, or creates the store. Unless it is read-only, also checks that the
  * server refuses to create an existing key, on which everything else depends.
  *
+ * @returns The `no_space` error of a server that was too full for that check. It can still be read.
  * @throws BackendError `not_found`, `unsupported` or `corrupt`.
  */
 export async function openFormat(
   requests: Requests,
   { create, readOnly }: { readonly create: boolean; readonly readOnly: boolean },
-): Promise<void> {
+): Promise<BackendError | undefined> {
   let isNew = false;
   let wasRead = await hasFormat(requests);
   if (!wasRead) {
@@ -28,8 +29,13 @@ export async function openFormat(
     // Another client was faster, and may be a later release.
     if (!isNew) wasRead = await hasFormat(requests);
   }
-  // A server that ignores the condition replaces the object with the same bytes.
-  if (readOnly || !(await createFormat(requests))) return;
+  try {
+    // A server that ignores the condition replaces the object with the same bytes.
+    if (readOnly || !(await createFormat(requests))) return undefined;
+  } catch (error) {
+    if (BackendError.is(error, "no_space")) return error;
+    throw error;
+  }
   if (!isNew && !wasRead)
     throw new BackendError(
       "unsupported",
@@ -39,7 +45,7 @@ export async function openFormat(
   const problem = "the server replaced an existing object instead of refusing to create it";
   throw new BackendError(
     "unsupported",
-    `${problem}: use a server that supports conditional writes`,
+    `${problem}: use a server that supports conditional writes, and check that create hides no error`,
   );
 }
 

@@ -1,6 +1,7 @@
 /** A gap is a missing commit before a later one. No write fills it, and no reader passes it. */
 
 import { BackendError } from "../contract/index.ts";
+import { HistoryGuard } from "./history-guard.ts";
 import { commitKey, Listing } from "./keys.ts";
 import { decodeObject } from "./object-codec.ts";
 import type { StoredRecord } from "./records.ts";
@@ -28,7 +29,7 @@ export function gapError(missing: number, later: number): BackendError {
  * one. This removes it from there, which leaves the log as the writer found it.
  *
  * @param commit This handle's commit, which has not been acknowledged.
- * @returns Whether it was removed.
+ * @returns Whether it may have been removed.
  */
 export async function removeFromGap(requests: Requests, commit: StoredRecord): Promise<boolean> {
   const { position, id } = commit;
@@ -37,11 +38,19 @@ export async function removeFromGap(requests: Requests, commit: StoredRecord): P
   if (listing.floor >= position) return false;
   if (listing.last <= position && !listing.hasGapBefore(position)) return false;
   const key = commitKey(position);
-  const own = await requests.get(key);
-  if (own === undefined || decodeObject(key, own).id !== id) return false;
-  if (await isFollowed(requests, commit)) return false;
-  await requests.remove([key]);
-  return true;
+  // A repeated removal must not hit the commit of another writer.
+  const guard = new HistoryGuard(async () => {
+    const own = await requests.get(key);
+    if (own === undefined || decodeObject(key, own).id !== id) return `${key} is gone`;
+    return (await isFollowed(requests, commit)) ? `${key} is part of the log` : undefined;
+  });
+  try {
+    await requests.remove([key], guard);
+    return true;
+  } catch (error) {
+    if (!guard.hasRefused) throw error;
+    return BackendError.from(error).outcome !== "none";
+  }
 }
 
 /** Whether another commit depends on this one, directly or by way of a stray one. */

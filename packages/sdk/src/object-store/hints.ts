@@ -47,6 +47,7 @@ export class Hints {
         () => "the stream ended",
         (error: unknown) => describeFailure(error),
       );
+      this.#requests.noteFailure();
       if (this.#requests.now() - openedAt > longestReopenMs) pauseMs = firstReopenMs;
       if (pauseMs > firstReopenMs)
         this.warning = `the object store's watch keeps failing, so other clients' writes arrive late: ${reason}`;

@@ -22,7 +22,7 @@ async function fill(bucket: SimulatedBucket, count: number, seen: number, networ
   await using writer = await bucket.open();
   const write = async (names: readonly string[]) => {
     for (const name of names) {
-      await writer.apply("native", body(name, "x".repeat(3_000)));
+      await writer.apply("native", body(name, "x".repeat(550)));
       await settle();
     }
   };
@@ -125,7 +125,7 @@ test("a writer keeps its commit if another has built on it before the loss", asy
 test("any loss before a surviving commit is reported, until the objects are put back", async () => {
   const seen = { gaps: 0, harmless: 0, withParts: 0, withCheckpoints: 0 };
   const log = fc.record({
-    count: fc.oneof(fc.integer({ min: 2, max: 8 }), fc.integer({ min: 16, max: 36 })),
+    count: fc.oneof(fc.integer({ min: 2, max: 8 }), fc.integer({ min: 48, max: 60 })),
     behind: fc.nat(6),
     // Counted from the end, where losses are hardest to tell from a shorter log.
     losses: fc.uniqueArray(fc.oneof(fc.nat(6), fc.nat(50)), { minLength: 1, maxLength: 8 }),

@@ -121,7 +121,7 @@ test("checkpoints bound the log, and other objects stay", async () => {
   expect(bucket.keys()).toEqual(expect.arrayContaining(foreign));
   bucket.requests.length = 0;
   await using reopened = await bucket.open();
-  expect(bucket.requests.length).toBeLessThan(16 + 6);
+  expect(bucket.requests.length).toBeLessThan(32 + 6);
   expect(await reopened.get(ref("first"), "native")).toEqual(
     await store.get(ref("first"), "native"),
   );

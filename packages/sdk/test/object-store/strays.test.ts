@@ -64,6 +64,7 @@ test("a write to a store that has been emptied leaves nothing behind", async () 
   expect(bucket.keys(/commit/)).toEqual([]);
 });
 
+// No call fails here, as with a client that resends by itself. random.test.ts has the other case.
 test("with busy writers, the store is corrupt or has every write since the restore", async () => {
   let opened = 0;
   const delays = fc.array(fc.nat(4), { minLength: 31, maxLength: 31 });

@@ -229,6 +229,32 @@ describe("a create that returns false", () => {
   });
 });
 
+describe("a create that hides an error and returns true", () => {
+  const hiding =
+    (pattern: RegExp): Network =>
+    async ({ method, key }, send) =>
+      method === "create" && pattern.test(key) ? (true as never) : send();
+  const reason = expect.stringContaining("create returned true");
+
+  test.for([/commit/, /part-.*-1$/])("fails the write, for %s", async (pattern) => {
+    bucket.maxObjectBytes = 65_536;
+    await using store = await bucket.open(hiding(pattern));
+    const error = await failure(store.restore(snapshotOf(3, () => "x".repeat(20_000))));
+    expect(error).toMatchObject({ code: "unavailable", reason });
+    await using other = await bucket.open();
+    expect([await namesIn(store), await namesIn(other)]).toEqual([[], []]);
+  });
+
+  test.for([/checkpoint/, /part-.*-1$/])("allows no clean-up, for %s", async (pattern) => {
+    bucket.maxObjectBytes = 65_536;
+    const store = await bucket.open(hiding(pattern), { purge: true });
+    for (const name of ["a", "b"]) await store.apply("native", body(name, "x".repeat(20_000)));
+    expect(await failure(store.close())).toMatchObject({ reason });
+    await using other = await bucket.open();
+    expect(await namesIn(other)).toEqual(["a", "b"]);
+  });
+});
+
 describe("a store that is emptied, and filled again to the same position", () => {
   async function refill(): Promise<void> {
     await using other = await bucket.open();
