@@ -76,7 +76,7 @@ function applies(writers: number, atLeast: number, operations: BenchCase["operat
 }
 
 export const cases: readonly BenchCase[] = [
-  // A full round includes two checkpoints and their clean-ups.
+  // A full round is long enough to include a checkpoint and its clean-up.
   applies(1, 0.4, { full: 512, small: 128, tiny: 3 }),
   applies(64, 3, { full: 2_560, small: 640, tiny: 64 }),
 ];
