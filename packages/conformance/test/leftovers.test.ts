@@ -1,6 +1,7 @@
 /** Which scratch stores a run leaves, and which a later run removes. */
 
 import { type ChildProcess, execFile } from "node:child_process";
+import { once } from "node:events";
 import {
   appendFileSync,
   existsSync,
@@ -11,12 +12,15 @@ import {
   rmSync,
   writeFileSync,
 } from "node:fs";
+import { type AddressInfo, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { createInMemoryBackend } from "@engenho/sdk";
+import { BackendError, createInMemoryBackend } from "@engenho/sdk";
 import { expect, onTestFinished, test, vi } from "vitest";
+import { prepareSubject } from "../src/run/prepare/prepare-subject.ts";
 import { resolveSettings } from "../src/stores/check-settings.ts";
 import { OpenStores } from "../src/stores/open-stores.ts";
+import { removeLeftovers } from "../src/stores/store-notes.ts";
 import { fakeSubject } from "./support/fake-backend.ts";
 import { runCommand } from "./support/run-command.ts";
 import { runVitest } from "./support/run-vitest.ts";
@@ -170,4 +174,45 @@ test("a store that cannot be removed is named, with the way to forget it", async
   const { status, stdout } = await runCommand([subject, "--remove-kept"], environment);
   expect(status).toBe(2);
   expect(stdout).toContain(`remove ${name} yourself and delete ${notes()[0]}`);
+});
+
+test.for([
+  ["permission_denied", "up", 0],
+  ["unavailable", "down", 0],
+  ["unavailable", "up", 1],
+] as const)(
+  "a first open that is %s on a server that is %s leaves %i notes",
+  async ([code, state, count]) => {
+    const { root, notes } = setUp();
+    const refuse = () => Promise.reject(new BackendError(code, "no"));
+    const server = createServer().listen(0, "127.0.0.1");
+    await once(server, "listening");
+    const { port } = server.address() as AddressInfo;
+    await once(server.close(), "close");
+    const endpoint = state === "down" ? { host: "127.0.0.1", port } : undefined;
+    const refusing = fakeSubject({ open: refuse, cleanup: refuse, endpoint });
+    const settings = { ...resolveSettings({}), noteDirectories: new Map([["fake", root]]) };
+    await expect(prepareSubject(refusing, settings)).rejects.toThrow("open() failed");
+    await removeLeftovers(refusing, root, "open");
+    expect(notes()).toHaveLength(count);
+  },
+);
+
+test("a second cleanup that ends after the store's removal leaves no note", async () => {
+  const { root, notes } = setUp();
+  const second = Promise.withResolvers<void>();
+  let closing: Promise<unknown> | undefined;
+  const cleanup = vi.fn<() => Promise<void>>(() => second.promise);
+  cleanup.mockImplementationOnce(async () => {
+    closing = stores.close(60_000);
+    await vi.waitUntil(() => cleanup.mock.calls.length === 2, 60_000);
+  });
+  const settings = { ...resolveSettings({}), noteDirectories: new Map([["fake", root]]) };
+  const stores: OpenStores = new OpenStores(fakeSubject({ cleanup }), settings);
+  await (await stores.openFresh()).discard();
+  second.resolve();
+  await closing;
+  await stores.remove();
+  await removeLeftovers(fakeSubject(), root, "open");
+  expect(notes()).toEqual([]);
 });

@@ -15,6 +15,7 @@ import type { CallLog } from "../stores/timing/call-log.ts";
 import { formatDuration, mostProgress } from "../stores/timing/deadline.ts";
 import { LimitError } from "../stores/timing/result-timeout.ts";
 import { causeChain, errorDetails, errorLine } from "../subject/error-line.ts";
+import type { RunState } from "../subject/plugin-subject.ts";
 import type { Problem, Symptom } from "../verdict/attempt.ts";
 import type { FailureKind } from "../verdict/report.ts";
 
@@ -165,4 +166,24 @@ export function excuseFor(
   if (isTimeLimit === true && hasServerStalled)
     return "the server did not answer the subject's own hook either";
   return lowFileLimit(message);
+}
+
+export interface ProblemWithErrors extends Problem {
+  readonly errors?: RunState["errors"];
+}
+
+/** The error of a backend or hook behind a finding, and its causes, as plain data. */
+export function errorsBehind(
+  { error, message, at }: Pick<Finding, "error" | "message" | "at">,
+  hookErrors: readonly unknown[],
+): RunState["errors"] {
+  const rejections = at?.store?.entries.filter(({ isRejected }) => isRejected) ?? [];
+  const thrown = [...rejections.map(({ result }) => result), ...hookErrors];
+  const found =
+    causeChain(error).find((each) => BackendError.is(each) || thrown.includes(each)) ??
+    thrown.find((each) => each instanceof Error && each.message !== "" && quotes(message, each));
+  return causeChain(found).map((each: Error & { code?: unknown }) => ({
+    code: ["string", "number"].includes(typeof each.code) ? String(each.code) : undefined,
+    message: errorLine(each),
+  }));
 }

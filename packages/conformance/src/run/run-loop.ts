@@ -13,10 +13,11 @@ import {
 } from "../verdict/attempt.ts";
 import { causeOf, type Failure, formsOf, suspectsOf } from "../verdict/causes.ts";
 import { judge } from "../verdict/judge.ts";
-import type { RequirementOutcome } from "../verdict/outcome.ts";
+import { failsRun, type RequirementOutcome } from "../verdict/outcome.ts";
 import { Admission, handleLimit } from "./admission.ts";
 import { describeRequirement } from "./describe-requirement.ts";
 import type { Executor } from "./executor.ts";
+import { ObstacleMonitor } from "./obstacles/obstacle-monitor.ts";
 import type { PreparedSubject } from "./prepare/prepare-subject.ts";
 import { safeOutcome } from "./safe-outcome.ts";
 import { schedule, split, type Task } from "./schedule.ts";
@@ -51,6 +52,7 @@ export class RunLoop {
   readonly #reasons: ReadonlyMap<string, string>;
   readonly #admission: Admission;
   readonly #server: ServerMonitor;
+  readonly #obstacles: ObstacleMonitor;
   readonly #progress = new Map<Requirement, Progress>();
   /** Causes that also fail alone. One bug can fail dozens of checks. */
   readonly #confirmed = new Set<string>();
@@ -71,14 +73,15 @@ export class RunLoop {
     this.#admission = new Admission({ checks: options.executor.concurrency, handles });
     const { timeoutMs } = options.executor.settings;
     this.#server = new ServerMonitor(prepared.subject, prepared.server, timeoutMs);
+    this.#obstacles = new ObstacleMonitor(prepared.subject, options.executor.settings);
     // Repeats run alone, so unsuccessful ones of each kind share a budget that keeps the run short.
     const budgetMs = 2 * timeoutMs;
     this.#budgetsMs = { excuses: budgetMs, confirmations: budgetMs };
   }
 
-  /** Set if the checks were stopped because the subject's server has gone. */
+  /** Set if the checks were stopped because the subject's server has gone or is in the way. */
   get error(): string | undefined {
-    return this.#server.error;
+    return this.#server.error ?? (this.#obstacles.stopped.reason as string | undefined);
   }
 
   /** Queues those of these requirements that have not been started. */
@@ -99,6 +102,10 @@ export class RunLoop {
 
   /** Judges a requirement, once every check that could make its failures known ones has ended. */
   async outcome(requirement: Requirement): Promise<RequirementOutcome> {
+    const outcome = await this.#judge(requirement);
+    // A failure that the run accepts, such as that of a SHOULD, is no reason to stop it.
+    if (!failsRun(outcome.report) && !this.#obstacles.stopped.aborted) return safeOutcome(outcome);
+    await this.#obstacles.removeRefusals(await this.#attemptsOf(requirement));
     return safeOutcome(await this.#judge(requirement));
   }
 
@@ -196,14 +203,16 @@ export class RunLoop {
   }
 
   async #attempt(task: Task, stopping: AbortSignal): Promise<Attempt> {
-    const signal = AbortSignal.any([stopping, this.#server.gone]);
+    const signal = AbortSignal.any([stopping, this.#server.gone, this.#obstacles.stopped]);
     // The result of the check that made room for this one may stop the run.
     await nextTurn();
     const { executor, skipped = [] } = this.#options;
     const waived = [...skipped, ...this.#reasons.keys()];
     const attempt = signal.aborted
       ? stoppedAttempt
-      : await executor.run(this.#prepared, { ...task, waived }, signal);
+      : await this.#obstacles.run(task, signal, () =>
+          executor.run(this.#prepared, { ...task, waived }, signal),
+        );
     const reviewed = await this.#server.review(attempt, task.requirement, signal);
     return { ...reviewed, part: task.part };
   }

@@ -40,7 +40,7 @@ export interface ManifestRequest extends ResourceRef {
    * number: `007`.
    */
   readonly value: string;
-  /** A second field with the same alphabet as `value`. If it is undefined, omit the field. */
+  /** A second field like `value`, or undefined for none. Only `interop` tries non-ASCII text. */
   readonly extra?: string;
 }
 

@@ -1,6 +1,7 @@
 /** Tests a wrapper, such as a cache or a proxy, by wrapping every backend that a subject opens. */
 
 import type { StoreBackend } from "@engenho/sdk";
+import { obstacleHook } from "./plugin-subject.ts";
 import { scratchDirectory } from "./store-place.ts";
 import type { Subject } from "./subject.ts";
 
@@ -55,6 +56,7 @@ export function wrapSubject(
     ...(cleanup && { cleanup: (context) => cleanup.call(subject, context) }),
     ...(endpoint && { endpoint }),
     ...(scratchDirectory in subject && { [scratchDirectory]: subject[scratchDirectory] }),
+    ...(obstacleHook in subject && { [obstacleHook]: subject[obstacleHook] }),
     ...(steps && { steps }),
     ...(damage && { damage }),
     ...(manifest && { manifest }),

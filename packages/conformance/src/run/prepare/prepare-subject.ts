@@ -6,6 +6,7 @@ import {
   defaultCapabilities,
   type TcpEndpoint,
 } from "@engenho/sdk";
+import { refuseObstacle } from "../obstacles/find-obstacle.ts";
 import { refusesConnections } from "../server-monitor.ts";
 import { whyUntestable } from "./untestable.ts";
 import { CannotRunError } from "../../subject/cannot-run-error.ts";
@@ -44,6 +45,7 @@ export async function prepareSubject(
   settings: CheckSettings,
 ): Promise<PreparedSubject> {
   const running = await runningServer(subject);
+  if (running === subject.endpoint) await refuseObstacle(subject, settings, { stage: "start" });
   const prepared = await openFirstStore(subject, settings);
   // A subject may start its server with its first store.
   return { ...prepared, server: running ?? (await runningServer(subject)) };
@@ -53,7 +55,10 @@ async function runningServer({ endpoint }: Subject): Promise<TcpEndpoint | undef
   return endpoint === undefined || (await refusesConnections(endpoint)) ? undefined : endpoint;
 }
 
-async function openFirstStore(subject: Subject, settings: CheckSettings): Promise<PreparedSubject> {
+export async function openFirstStore(
+  subject: Subject,
+  settings: CheckSettings,
+): Promise<PreparedSubject> {
   const { timeoutMs, measureSlowness } = settings;
   const calls = new CallLog();
   const stores = new OpenStores(subject, settings, { calls });
@@ -80,6 +85,8 @@ async function openFirstStore(subject: Subject, settings: CheckSettings): Promis
         : `open() failed: ${whyNotOpen(error, calls)}`;
     const { endpoint } = subject;
     const isDown = endpoint !== undefined && (await refusesConnections(endpoint));
+    const isRefused = isDown || BackendError.is(error, "permission_denied");
+    if (isRefused && stores.hookErrors.includes(error)) stores.expectNoLeftovers();
     const advice = isDown
       ? "; its server refuses connections: start it, or correct the address"
       : "";

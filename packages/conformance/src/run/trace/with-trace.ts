@@ -2,15 +2,15 @@
 
 import { entryOf, failedHistoryOf } from "../../checks/linearizability/failed-history.ts";
 import type { OpenStores } from "../../stores/open-stores.ts";
-import type { Problem } from "../../verdict/attempt.ts";
-import type { Finding } from "../findings.ts";
+import { errorsBehind, type Finding, type ProblemWithErrors } from "../findings.ts";
 import { excerpt } from "./excerpt.ts";
 import { historyLines } from "./history-lines.ts";
 import { drawTimeline } from "./timeline.ts";
 
-export function withTrace(finding: Finding, stores: OpenStores): Problem {
+export function withTrace(finding: Finding, stores: OpenStores): ProblemWithErrors {
   const { at, isTimeLimit: _isTimeLimit, error, ...facts } = finding;
-  const problem = { ...facts, message: stores.withoutPaths(facts.message) };
+  const errors = errorsBehind(finding, stores.hookErrors);
+  const problem = { ...facts, errors, message: stores.withoutPaths(facts.message) };
   const history = failedHistoryOf(error);
   const cited = history?.operations.flatMap((each) => entryOf(each) ?? []) ?? [];
   const suspect = history?.wrong === undefined ? at?.suspect : entryOf(history.wrong);

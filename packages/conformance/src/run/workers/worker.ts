@@ -16,7 +16,7 @@ import { loadSource } from "../../subject/load-subject.ts";
 import type { Subject } from "../../subject/subject.ts";
 import { stoppedAttempt } from "../../verdict/attempt.ts";
 import { stopSignals } from "../../verdict/verdict.ts";
-import { prepareSubject, usableHooks } from "../prepare/prepare-subject.ts";
+import { openFirstStore, usableHooks } from "../prepare/prepare-subject.ts";
 import { runAttempt } from "../run-attempt.ts";
 import type { FromWorker, ToWorker } from "./messages.ts";
 
@@ -98,7 +98,7 @@ async function run(message: Message<"run">, signal: AbortSignal): Promise<void> 
  * what a driver makes once for its process. A failure is left for the checks to report.
  */
 async function openOnce(subject: Subject, settings: CheckSettings): Promise<void> {
-  const opening = firstOpens.get(subject) ?? prepareSubject(subject, settings).catch(() => {});
+  const opening = firstOpens.get(subject) ?? openFirstStore(subject, settings).catch(() => {});
   firstOpens.set(subject, opening);
   await opening;
 }
