@@ -105,7 +105,7 @@ export class ObjectClient {
       const error = apiError(response.status, response.text, "unknown");
       if (attempt >= maxAttempts) throw error;
       if (error.field === "namespace" && createNamespaces)
-        await createNamespace(client, placeOf(this.#ref, prefix).namespace, prefix);
+        await createNamespace(client, placeOf(this.#ref, prefix).namespace, this.#parts);
       else if (response.status !== 409) throw error;
     }
   }

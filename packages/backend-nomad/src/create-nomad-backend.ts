@@ -41,6 +41,7 @@ export async function openWithPrefix(
   options: NomadBackendOptions,
   prefix: string,
   reads: Capabilities["reads"] = "read-your-writes",
+  scratchName?: string,
 ): Promise<StoreBackend> {
   checkOptions(options);
   const { namespace, timeoutMs = defaultTimeoutMs } = options;
@@ -51,6 +52,7 @@ export async function openWithPrefix(
     locks: options.lock === false ? undefined : new JobLocks(client, timeoutMs),
     store: options.store ?? "engenho",
     prefix,
+    scratchName,
     only: namespace,
     defaultNamespace,
     adopt: options.adopt ?? false,

@@ -1,7 +1,9 @@
 /** Tokens on a real Nomad with ACLs. */
 
 import { randomUUID } from "node:crypto";
-import { describe, expect, test } from "vitest";
+import { suiteByAddress } from "@engenho/testbed";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { plugin } from "../src/plugin.ts";
 import { failureOf, jobFile, jobRights, open, sandboxes, server, tokenWith } from "./support.ts";
 
 const sandbox = sandboxes({ acl: true });
@@ -15,6 +17,32 @@ describe.skipIf(server === undefined)("ACLs", () => {
     const error = await failureOf((await sandbox()).open({ token }));
     expect(error).toMatchObject({ code: "permission_denied", verb: "open" });
     expect(String(error)).not.toContain(token);
+  });
+
+  test("the suite and its clean-up need a management token", async () => {
+    const box = await sandbox();
+    const address = `nomad://${new URL(box.cluster.address).host}`;
+    const token = await tokenWith(box, 'policy = "write"');
+    const { status, output } = await suiteByAddress(address, [], { NOMAD_TOKEN: token });
+    expect(status, output).toBe(2);
+    expect(output).toContain("management token");
+
+    const scratch = `${address}?scratch=conformance-left`;
+    const environment = { NOMAD_TOKEN: box.cluster.managementToken };
+    const location = plugin.parse(scratch, { base: ".", environment });
+    await using store = await location.open({ create: true, defaultNamespace: "default" });
+    await store.apply("hcl", jobFile("web"));
+    const left = expect.objectContaining({ Description: "conformance-left" });
+    onTestFinished(() => void vi.unstubAllEnvs());
+    vi.stubEnv("NOMAD_TOKEN", token);
+    await expect(plugin.testing?.destroy(scratch)).rejects.toMatchObject({
+      code: "permission_denied",
+    });
+    expect(await box.cluster.request("GET", "namespaces")).toContainEqual(left);
+    vi.stubEnv("NOMAD_TOKEN", environment.NOMAD_TOKEN);
+    await plugin.testing?.destroy(scratch);
+    expect(await box.cluster.request("GET", "namespaces")).not.toContainEqual(left);
+    await plugin.testing?.destroy(scratch);
   });
 
   test("the documented policy allows everything, with no warning", async () => {

@@ -82,7 +82,16 @@ export function apiError(status: number, text: string, outcome: "none" | "unknow
   const isFromEtcd = /etcdserver:|rpc error/.test(message);
   const code = found ?? byStatus[status] ?? (isFromEtcd ? "unavailable" : "internal");
   const isRefusal = status < 500 || (found !== undefined && found !== "no_space");
-  return new BackendError(code, description, { field, outcome: isRefusal ? "none" : outcome });
+  const facts = { field, outcome: isRefusal ? "none" : outcome };
+  const error = new BackendError(code, description, facts);
+  if (status === 403 || code === "no_space" || admissionDenial.test(message))
+    error.cause = Object.assign(new Error(error.reason), { code: clusterRuleCode(code) });
+  return error;
+}
+
+/** The code of an error's cause, if a right, quota or policy of the cluster is behind it. */
+export function clusterRuleCode(code: string | undefined): string {
+  return `cluster_rule:${code}`;
 }
 
 /**

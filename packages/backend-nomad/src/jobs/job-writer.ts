@@ -34,6 +34,8 @@ export interface JobWriterOptions extends StoreScope {
   readonly locks: JobLocks | undefined;
   readonly adopt: boolean;
   readonly createNamespaces: boolean;
+  /** The description of a scratch store's namespaces, by which a user finds them. */
+  readonly scratchName: string | undefined;
   readonly preserveCounts: boolean;
 }
 
@@ -215,7 +217,7 @@ export class JobWriter {
   async #prepareRetry(refused: ApiResponse, key: JobKey, current?: Job): Promise<boolean> {
     const refusal = refusalOf(refused);
     if (refusal === "unknown namespace" && this.#options.createNamespaces) {
-      const body = { Name: namespaceOf(key) };
+      const body = { Name: namespaceOf(key), Description: this.#options.scratchName };
       const response = await this.#options.client.send({ method: "POST", path: "namespace", body });
       if (response.status !== 200) throw apiError(response, "none");
       return true;

@@ -251,8 +251,17 @@ const memberListResponse: Message<MemberListResponse> = message({
 /** The status of a member. */
 interface StatusResponse {
   readonly version: string;
+  readonly dbSize: bigint;
+  readonly dbSizeInUse: bigint;
+  /** 0 before etcd 3.6, and negative without a quota. */
+  readonly dbSizeQuota: bigint;
 }
-const statusResponse: Message<StatusResponse> = message({ version: field(2, text, "") });
+const statusResponse: Message<StatusResponse> = message({
+  version: field(2, text, ""),
+  dbSize: field(3, int64, 0n),
+  dbSizeInUse: field(9, int64, 0n),
+  dbSizeQuota: field(12, int64, 0n),
+});
 
 /** An etcd RPC: its path, request type and response type. */
 export interface Call<Request, Response> {

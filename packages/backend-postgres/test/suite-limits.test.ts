@@ -1,0 +1,29 @@
+/** The suite as a role with few connections. */
+
+import { plugin } from "@engenho/backend-postgres";
+import { suiteByAddress } from "@engenho/testbed";
+import { expect, test } from "vitest";
+import { server, start } from "./support.ts";
+
+test.skipIf(server === undefined)("only a limit that is too low for the run stops it", async () => {
+  await using database = await start();
+  await database.sql(
+    "CREATE ROLE shop LOGIN CONNECTION LIMIT 3; GRANT CREATE ON DATABASE postgres TO shop",
+  );
+  const address = database.address.replace("postgres@", "shop@");
+  const { status, output } = await suiteByAddress(address, ["--filter", "CORE-025"]);
+  expect(status, output).toBe(2);
+  expect(output).toMatch(/they stay.*the role's CONNECTION LIMIT leaves 3 connections/s);
+  expect(await database.sql("SELECT count(*) FROM engenho.engenho_stores")).toMatch(/^0/);
+
+  const obstacleAt = async (at: string, ...codes: string[]) => {
+    const run = { maxHandles: 16, bytes: 0, errors: codes.map((code) => ({ code, message: "" })) };
+    await plugin.testing?.obstacle?.(at, { ...run, stage: "start", errors: [] });
+    return await plugin.testing?.obstacle?.(at, { ...run, stage: "failure" });
+  };
+  expect(await obstacleAt(address, "unavailable", "53300")).toBeDefined();
+  // Two wrong translations, and a leak on a server that had enough connections.
+  expect(await obstacleAt(address, "not_found", "53300")).toBeUndefined();
+  expect(await obstacleAt(address, "unavailable", "23505")).toBeUndefined();
+  expect(await obstacleAt(database.address, "unavailable", "53300")).toBeUndefined();
+});
