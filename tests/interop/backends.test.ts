@@ -90,6 +90,12 @@ test.skipIf(!canRun)("it takes addresses, and names a plugin that drops a resour
   expect(shipped.output).toMatch(/^1 +dir:\.\/data( +identical){5}$/m);
   expect(shipped.output).toContain(`3  ${database.address} `);
   expect(shipped.output.split("\n").length).toBeLessThan(25);
+  expect(shipped.output).toMatch(/of at least 2\d resources each/);
+  expect(shipped.output.match(/validates the contents/g)).toHaveLength(1);
+
+  const apart = await interop(`nomad://${new URL(scheduler.address).host}`, "kube:tests");
+  expect(apart.code, apart.output).toBe(2);
+  expect(apart.output).toContain("No snapshot can move");
 
   await writeFile(join(directory, "drops.mjs"), droppingPlugin);
   const broken = await interop("dir:./data", "drops:./data", "--backend", "drops=./drops.mjs");
