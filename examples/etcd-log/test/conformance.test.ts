@@ -10,7 +10,7 @@ import { expect, onTestFinished, test } from "vitest";
 
 const server = await serverForTests(etcd);
 const example = join(import.meta.dirname, "..");
-const onBrokenConnections = ["CONC-014", "DUR-024", "EXT-015", "EXT-018", "EXT-019"];
+const onBrokenConnections = ["CONC-014", "DUR-024", "EXT-015", "EXT-018", "EXT-019", "EXT-022"];
 
 async function expectToRun(args: readonly string[], variables: object = {}): Promise<void> {
   const env = { ...process.env, ...variables };
