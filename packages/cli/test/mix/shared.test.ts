@@ -182,9 +182,22 @@ describe.skipIf(server === undefined)("a mix on etcd", () => {
 
   // The command has its own timeout for a store that makes no progress.
   test("engenho test passes two shared parts, on scratch stores", { timeout: 0 }, async () => {
-    const site = await siteWith(secretsIn("tested-secrets", at("tested")));
+    // The relay and more workers would only add CPU time.
+    const direct = cluster.endpoints[0]?.replace("http", "etcd");
+    const site = await siteWith({
+      routes: [{ kinds: ["Secret"], store: `${direct}/tested-secrets` }],
+      otherwise: `${direct}/tested`,
+    });
     const before = await readdir(site.root, { recursive: true });
-    const args = [bin, "test", `${site.file}#shop`, "--quick", "--no-full", "--timeout=120"];
+    const args = [
+      bin,
+      "test",
+      `${site.file}#shop`,
+      "--quick",
+      "--no-full",
+      "--timeout=120",
+      "--workers=1",
+    ];
     const { stdout } = await promisify(execFile)(process.execPath, args, {
       cwd: await temporaryDirectory(),
     });
