@@ -5,6 +5,7 @@ import { BackendError, encodeSnapshot, type StoreBackend } from "@engenho/sdk";
 import { objectStoreTesting } from "@engenho/sdk/object-store";
 import { ManualClock } from "@engenho/testbed";
 import { beforeEach, expect, test } from "vitest";
+import { decodeObject, encodeObject } from "../../src/object-store/object-codec.ts";
 import { body, failure, ref, settle } from "../backend/support.ts";
 import { type Network, SimulatedBucket } from "./simulated-bucket.ts";
 
@@ -138,4 +139,24 @@ test("a checkpoint that finds its key taken leaves no parts", async () => {
   const before = bucket.keys();
   await compact("");
   expect(bucket.keys()).toEqual(before);
+});
+
+test("a checkpoint of a lost history, as 0.4.0 could leave it, does not stop a handle", async () => {
+  await write("lost");
+  await objectStoreTesting(() => bucket.client()).compact("");
+  const [key = ""] = bucket.keys(/checkpoint/);
+  const left = bucket.objects;
+  bucket.objects = replica;
+  await write("new");
+  for (const part of left.keys())
+    if (part.includes("part")) replica.set(part, left.get(part) as Uint8Array);
+  const withoutFloor = key.replace(/2$/, "0");
+  const checkpoint = decodeObject(key, left.get(key) as Uint8Array);
+  replica.set(withoutFloor, encodeObject({ ...checkpoint, key: withoutFloor }));
+
+  const clock = new ManualClock();
+  await using store = await bucket.open(undefined, { clock, pollMs: 1_000 });
+  // A quiet handle verifies its last commit after ten seconds.
+  await clock.move(13_000);
+  expect(await namesIn(store)).toContain("kept");
 });
