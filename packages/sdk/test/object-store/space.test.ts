@@ -78,6 +78,24 @@ test("a restore keeps its parts if the server has stored the commit that it refu
   expect(other.resourceCount()).toBe(3);
 });
 
+test.for([
+  { lostRequests: 0, parts: 0 },
+  { lostRequests: 1, parts: 3 },
+])(
+  "after $lostRequests lost requests, an uncertain refusal leaves $parts parts",
+  async ({ lostRequests, parts }) => {
+    const bucket = bucketWithParts();
+    let attempts = 0;
+    await using store = await bucket.open(async ({ method, key }, send) => {
+      if (method !== "create" || !key.endsWith("commit")) return send();
+      if (attempts++ < lostRequests) throw new Error("the request may still arrive");
+      throw new BackendError("no_space", "full", { outcome: "unknown" });
+    });
+    expect((await failure(store.restore(snapshotOf(3, 20_000)))).code).toBe("no_space");
+    expect(bucket.keys(/part/)).toHaveLength(parts);
+  },
+);
+
 test("a store on a full server opens and gives a snapshot, and takes writes once there is room", async () => {
   const bucket = new SimulatedBucket();
   await using earlier = await bucket.open();
