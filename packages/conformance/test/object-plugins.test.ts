@@ -2,7 +2,7 @@
 
 import { EventEmitter, on } from "node:events";
 import { BackendError } from "@engenho/sdk";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { objectPlugin } from "../mutants/subjects/object-plugin.ts";
 import { remoteSubject } from "../mutants/subjects/remote/subject.ts";
 import { type RequirementReport, requirements, type Subject } from "../src/index.ts";
@@ -19,10 +19,13 @@ test.each(["CORE-025", "CORE-123", "EXT-022"])("a correct plugin passes %s", asy
   expect(result?.notes).toBeUndefined();
 });
 
-test("a system may refuse `_` in a name", async () => {
+test("a system may refuse `_` in a name, even if its client then leaks", async () => {
+  const timers: NodeJS.Timeout[] = [];
+  onTestFinished(() => timers.forEach(clearInterval));
   const subject = objectPlugin((_, store) => {
-    if (store.includes("_")) throw new BackendError("unsupported", "invalid bucket name");
-    return {};
+    if (!store.includes("_")) return {};
+    timers.push(setInterval(() => {}, 1_000));
+    throw new BackendError("unsupported", "invalid bucket name");
   });
   expect(await resultOf("CORE-025", subject)).toMatchObject({
     status: "passed",

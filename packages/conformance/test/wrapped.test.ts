@@ -78,6 +78,14 @@ test("a wrapper with a name may keep the inner one in errors and diagnostics", a
   expect(report.requirements).toMatchObject(ids.map((id) => ({ id, status: "passed" })));
 });
 
+test("any name passes if the diagnostics have the same", async () => {
+  const subject = wrapSubject(inMemory, (inner) =>
+    wrapBackend(inner, { name: "", diagnostics: () => ({ ...inner.diagnostics(), backend: "" }) }),
+  );
+  const report = await runAll(requirements, subject, { ids: ["CORE-008"] });
+  expect(report.requirements).toMatchObject([{ status: "passed" }]);
+});
+
 test("a wrapper that cannot cut the power is told what to test instead", async () => {
   const { cutPower: _cutPower, ...subject } = diskStore();
   const report = await runAll(requirements, wrapSubject(subject, named), { ids: ["CORE-105"] });

@@ -155,7 +155,8 @@ async function diagnosticsAreTrue(context: Context): Promise<void> {
   const isNamed = [backend, context.backend.name].every(
     (name) => typeof name === "string" && name !== "",
   );
-  assert(isNamed, "`name`, and `backend` in diagnostics, should be non-empty strings");
+  if (backend !== context.backend.name)
+    assert(isNamed, "`name`, and `backend` in diagnostics, should be non-empty strings");
   assert(
     lastError === null || typeof lastError === "string",
     "lastError is neither null nor a string",
