@@ -12,6 +12,9 @@ import { keyOf } from "./rows.ts";
 const undefinedTable = "42P01";
 const tooManyConnections = "53300";
 
+/** The suite refuses a lower `--max-handles`. */
+const leastMaxHandles = 6;
+
 /** By address. It is read before a run, so that leaked connections excuse nothing. */
 const limits = new Map<string, ConnectionLimit | undefined>();
 
@@ -26,7 +29,9 @@ export const testing: PluginTesting = {
     const isRefused =
       errors[0]?.code === "unavailable" && errors.at(-1)?.code === tooManyConnections;
     if (!isRefused || limit === undefined || limit.free >= needed) return undefined;
-    return `${limit.name} leaves ${limit.free} connections, and the run may need ${needed}: raise it, or lower --max-handles`;
+    const fitting = Math.floor(maxHandles - (needed - limit.free) / 2);
+    const orFewer = fitting >= leastMaxHandles ? ", or lower --max-handles" : "";
+    return `${limit.name} leaves ${limit.free} connections, and the run may need ${needed}: raise it${orFewer}`;
   },
   scratch(address, name) {
     const [server, ...query] = address.split("?");

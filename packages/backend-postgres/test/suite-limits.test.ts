@@ -21,7 +21,9 @@ test.skipIf(server === undefined)("only a limit that is too low for the run stop
     await plugin.testing?.obstacle?.(at, { ...run, stage: "start", errors: [] });
     return await plugin.testing?.obstacle?.(at, { ...run, stage: "failure" });
   };
-  expect(await obstacleAt(address, "unavailable", "53300")).toBeDefined();
+  expect(await obstacleAt(address, "unavailable", "53300")).toMatch(/raise it$/);
+  await database.sql("ALTER ROLE shop CONNECTION LIMIT 24");
+  expect(await obstacleAt(address, "unavailable", "53300")).toMatch(/or lower --max-handles$/);
   // Two wrong translations, and a leak on a server that had enough connections.
   expect(await obstacleAt(address, "not_found", "53300")).toBeUndefined();
   expect(await obstacleAt(address, "unavailable", "23505")).toBeUndefined();
