@@ -48,6 +48,21 @@ test.each([
   expect(result?.warnings).toEqual(warnings);
 });
 
+test("a connection needs to support only one subscription", async () => {
+  const subject = objectPlugin(() => {
+    const server = new EventEmitter();
+    let subscription: NodeJS.Timeout | undefined;
+    return {
+      watch() {
+        subscription = setInterval(() => server.emit("created"), 50);
+        return on(server, "created");
+      },
+      close: async () => clearInterval(subscription),
+    };
+  });
+  expect(await resultOf("CORE-123", subject)).toMatchObject({ status: "passed" });
+});
+
 test("EXT-022 does not pass a backend that never calls fetch", async () => {
   const report = await runAll(requirements, remoteSubject({ hasEndpoint: true }), {
     ids: ["EXT-022"],
