@@ -111,6 +111,7 @@ function casesAt(megabytes: number): readonly BenchCase[] {
       rounds: { full: 1, small: 1, tiny: 1 },
       isWarm: true,
       subject: uploading("commit and checkpoints", cycleOf),
+      floor: { name: "the manifest", open: () => ({ run() {}, figure: () => 1 }) },
       ...(megabytes === 1 && { bar: { atMost: 8 } }),
     },
     {
