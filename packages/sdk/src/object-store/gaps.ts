@@ -29,14 +29,21 @@ export function gapError(missing: number, later: number): BackendError {
  * one. This removes it from there, which leaves the log as the writer found it.
  *
  * @param commit This handle's commit, which has not been acknowledged.
+ * @param isStray Whether the log lacks the commit that it was made from. Other writers may pass it
+ *   at any time, so it is removed only from behind a gap.
  * @returns Whether it may have been removed.
  */
-export async function removeFromGap(requests: Requests, commit: StoredRecord): Promise<boolean> {
+export async function removeFromGap(
+  requests: Requests,
+  commit: StoredRecord,
+  isStray: boolean,
+): Promise<boolean> {
   const { position, id } = commit;
   const listing = new Listing(await requests.list(""));
   // A clean-up removes commits in any order, and a checkpoint stands for them.
   if (listing.floor >= position) return false;
-  if (listing.last <= position && !listing.hasGapBefore(position)) return false;
+  const mayFillGap = !isStray && listing.last > position;
+  if (!mayFillGap && !listing.hasGapBefore(position)) return false;
   const key = commitKey(position);
   // A repeated removal must not hit the commit of another writer.
   const guard = new HistoryGuard(async () => {

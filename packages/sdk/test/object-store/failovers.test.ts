@@ -160,3 +160,23 @@ test("a checkpoint of a lost history, as 0.4.0 could leave it, does not stop a h
   await clock.move(13_000);
   expect(await namesIn(store)).toContain("kept");
 });
+
+test.for([/create.*3.commit/, /^list $/])(
+  "a stray commit stays if another writer passes it after %s",
+  async (pattern) => {
+    await write("lost");
+    let isDue = false;
+    await using stale = await bucket.open(async ({ method, key }, send) => {
+      const result = send();
+      if (!isDue || !pattern.test(`${method} ${key}`)) return result;
+      isDue = false;
+      await write("n4");
+      return result;
+    });
+    bucket.objects = replica;
+    await write("n2");
+    isDue = true;
+    await failure(stale.apply("native", body("stray")));
+    expect(await storedNames()).toEqual(["kept", "n2", "n4"]);
+  },
+);
