@@ -3,7 +3,7 @@
 import { BackendError } from "@engenho/sdk";
 import type { Mutant, Reached } from "../mutant.ts";
 import { StatusError } from "../subjects/remote/http.ts";
-import { remoteObjects } from "../subjects/remote/layers.ts";
+import { listingOwnUpload, remoteObjects } from "../subjects/remote/layers.ts";
 import { remote } from "../subjects/remote/subject.ts";
 
 const overHttp = { hasEndpoint: true, usesHttp: true };
@@ -25,10 +25,10 @@ export const errorReplyMutants: readonly Mutant[] = [
     mayFail: ["CORE-027"],
     says: /with 503, without forwarding it/,
     make: remoteObjects(
-      (inner, reached) => ({
-        create: (key, bytes, signal) =>
+      (inner, reached) =>
+        listingOwnUpload(inner, (key, bytes, signal) =>
           inner.create(key, bytes, signal).catch(onErrorReply(reached, () => true)),
-      }),
+        ),
       overHttp,
     ),
   },

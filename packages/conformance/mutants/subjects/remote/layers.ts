@@ -25,6 +25,28 @@ export function remoteObjects(
     });
 }
 
+/**
+ * A client that also lists the last key that it has created, as one with a cache does. Otherwise
+ * the SDK would notice a `create` that wrongly returns true.
+ */
+export function listingOwnUpload(
+  inner: ObjectStore,
+  create: ObjectStore["create"],
+): Partial<ObjectStore> {
+  let uploaded: string[] = [];
+  return {
+    async create(key, bytes, signal) {
+      const isCreated = await create(key, bytes, signal);
+      uploaded = isCreated && key.endsWith(".commit") ? [key] : [];
+      return isCreated;
+    },
+    async list(after, signal) {
+      const page = await inner.list(after, signal);
+      return page.more === true ? page : { keys: [...new Set([...page.keys, ...uploaded])] };
+    },
+  };
+}
+
 /** A polling driver with a bug in its log. */
 export function remotePolled(
   bug: (inner: PolledLog, reached: Reached) => Partial<PolledLog>,
