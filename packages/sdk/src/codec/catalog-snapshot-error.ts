@@ -61,10 +61,13 @@ export class CatalogSnapshotError extends Error {
     this.reason = line;
   }
 
+  /** Checks the kind of a CatalogSnapshotError. It is still one if the kind differs. */
+  static is(value: CatalogSnapshotError, kind: CatalogSnapshotErrorKind | undefined): boolean;
   /**
    * Checks whether a value is a CatalogSnapshotError, optionally of one kind. Works across copies
    * of this package.
    */
+  static is(value: unknown, kind?: CatalogSnapshotErrorKind): value is CatalogSnapshotError;
   static is(value: unknown, kind?: CatalogSnapshotErrorKind): value is CatalogSnapshotError {
     return (
       value instanceof Error &&

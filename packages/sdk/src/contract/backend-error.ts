@@ -128,7 +128,10 @@ export class BackendError extends Error {
     return inheritsFrom(value, this) || (this === BackendError && BackendError.is(value));
   }
 
+  /** Checks the code of a BackendError. It is still a BackendError if the code differs. */
+  static is(value: BackendError, code: ErrorCode | undefined): boolean;
   /** Checks whether a value is a BackendError, optionally with a given code. */
+  static is(value: unknown, code?: ErrorCode): value is BackendError;
   static is(value: unknown, code?: ErrorCode): value is BackendError {
     return (
       isError(value) &&

@@ -1,7 +1,8 @@
 /** BackendError: its defaults, and recognition across copies of the package. */
 
-import { BackendError, errorCodes } from "@engenho/sdk";
-import { expect, test } from "vitest";
+import { BackendError, type ErrorCode, errorCodes } from "@engenho/sdk";
+import { CatalogSnapshotError } from "@engenho/sdk/sealed";
+import { expect, expectTypeOf, test } from "vitest";
 
 test("the message starts with the code, and omitted details have defaults", () => {
   const error = new BackendError("not_found", "there is no such resource");
@@ -66,4 +67,22 @@ test("an error of another copy of this package is recognised by its shape", () =
 test("a multi-line reason becomes one line", () => {
   const error = new BackendError("internal", "first\n  second\r\nthird");
   expect(error.message).toBe("[internal] first second third");
+});
+
+// The compiler checks these.
+test("an error keeps its type whether or not it has the code", () => {
+  const error: unknown = new BackendError("timeout", "no answer");
+  expect(BackendError.is(error) && !BackendError.is(error, "conflict") && error.retryable).toBe(
+    true,
+  );
+  if (CatalogSnapshotError.is(error) && !CatalogSnapshotError.is(error, "io"))
+    expectTypeOf(error).toEqualTypeOf<CatalogSnapshotError>();
+  if (BackendError.is(error, "timeout")) expectTypeOf(error.code).toEqualTypeOf<ErrorCode>();
+});
+
+test("a test for a code narrows a union and `any`, as released programs expect", () => {
+  const result = "found" as string | BackendError;
+  expect(BackendError.is(result, "not_found") ? 0 : result.length).toBe(5);
+  const untyped = JSON.parse("null");
+  if (BackendError.is(untyped, "not_found")) expectTypeOf(untyped).toEqualTypeOf<BackendError>();
 });
