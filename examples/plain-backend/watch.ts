@@ -23,6 +23,11 @@ export class StoreWatch implements Watch {
   readonly #source: WatchSource;
   #replay: Iterator<WatchEvent>;
   #live: { type: ChangeType; row: Row }[] = [];
+  /**
+   * How far the writers have got ahead of the reader. A replayed event counts as progress too, or
+   * no reader would get through a long replay of a busy store.
+   */
+  #behind = 0;
   #isClosed = false;
   #wake = (): void => {};
   /** Chains calls of `next`, so that they resolve in order. */
@@ -36,13 +41,15 @@ export class StoreWatch implements Watch {
   }
 
   change(type: ChangeType, row: Row): void {
-    const waiting = this.#live.push({ type, row });
-    if (waiting > this.#source.bufferLimit) this.reset("the reader fell behind");
+    this.#live.push({ type, row });
+    this.#behind++;
+    if (this.#behind > this.#source.bufferLimit) this.reset("the reader fell behind");
     this.#wake();
   }
 
   reset(reason: string): void {
     this.#live = [];
+    this.#behind = 0;
     this.#replay = this.#restart(reason);
     this.#wake();
   }
@@ -50,6 +57,7 @@ export class StoreWatch implements Watch {
   /** A generator runs lazily, so this replays the state at the time when the reset is read. */
   *#restart(reason: string): Generator<WatchEvent> {
     this.#live = [];
+    this.#behind = 0;
     const state = this.#source.present();
     yield { type: "reset", reason };
     yield* replay(state);
@@ -80,6 +88,7 @@ export class StoreWatch implements Watch {
   }
 
   #next(): WatchEvent | undefined {
+    if (this.#behind > 0) this.#behind--;
     const replayed = this.#replay.next();
     if (replayed.done !== true) return replayed.value;
     const change = this.#live.shift();

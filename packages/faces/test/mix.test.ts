@@ -249,8 +249,8 @@ test("an event from before another part's reset is not delivered after the reset
   expect(await upToBookmark(events)).toEqual(["added one", "bookmark"]);
   const next = events.next();
   await nextTurn();
-  extra[1]?.resolve({ type: "deleted", resource, cursor });
   extra[0]?.resolve({ type: "reset", reason: "tried" });
+  extra[1]?.resolve({ type: "deleted", resource, cursor });
   expect((await next).value).toMatchObject({ type: "reset" });
   expect(await upToBookmark(events)).toEqual(["added one", "bookmark"]);
 });

@@ -3,7 +3,7 @@
 import { setMaxListeners } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
 import { BackendError, type Diagnostics, type StoreBackend, wrapBackend } from "@engenho/sdk";
-import { mixRecordKind, readableFields, SharedCall } from "@engenho/sdk/internal";
+import { inBackground, mixRecordKind, readableFields, SharedCall } from "@engenho/sdk/internal";
 import { diagnosticLines } from "../stores/store-reader.ts";
 import { type Part, readRecords, type Seen, seenNow } from "./part.ts";
 import { Sequence } from "./sequence.ts";
@@ -171,12 +171,13 @@ export class Fence {
     const { signal } = this.#closed;
     const { capabilities } = part.store;
     if (!capabilities.externalWrites || !capabilities.verbs.includes("watch")) return;
+    const options = inBackground({ signal });
     // A mix has capabilities and subscribers of its own.
     const counted = capabilities === inner.capabilities ? 1 : 0;
     while (!signal.aborted && this.covers(part)) {
       this.#ownWatches += counted;
       try {
-        for await (const _ of await part.store.watch(mixRecordKind, undefined, "json", { signal }))
+        for await (const _ of await part.store.watch(mixRecordKind, undefined, "json", options))
           if (!(await part.isUnchanged(this.#seen.get(part) ?? 0))) await this.#reviewing.result();
       } catch (error) {
         if (BackendError.is(error, "unsupported"))

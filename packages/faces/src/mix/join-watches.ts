@@ -1,6 +1,7 @@
 /** Opens a watch on each of several stores and joins them, for a mix or a federation. */
 
 import type { StoreBackend, Watch, WatchOptions } from "@engenho/sdk";
+import { awaitsOtherPrograms, inBackground, KeepAlive } from "@engenho/sdk/internal";
 import { type Cursors, type CursorScope, joinCursors, splitCursor } from "./cursors.ts";
 import { JoinedWatch, type WatchedParts } from "./joined-watch.ts";
 
@@ -17,9 +18,10 @@ interface Owner extends Pick<WatchedParts, "isPlaced" | "restored" | "ended" | "
 
 export async function joinWatches(
   parts: readonly StoreBackend[],
-  { signal, since, bufferLimit = defaultBufferLimit, skipDamaged }: WatchOptions,
+  options: WatchOptions,
   owner: Owner,
 ): Promise<Watch> {
+  const { signal, since, bufferLimit = defaultBufferLimit, skipDamaged } = options;
   const known =
     since !== undefined && owner.canResume ? splitCursor(owner.scope, since, parts) : undefined;
   const open = (cursors?: Cursors): Promise<ReadonlyMap<StoreBackend, Watch>> =>
@@ -30,12 +32,15 @@ export async function joinWatches(
         ...(signal && { signal }),
         ...(skipDamaged && { skipDamaged }),
       };
-      return owner.watch(part, from ? { ...limits, since: from } : limits);
+      // A quiet part is still being read after the reader has stopped.
+      return owner.watch(part, inBackground(from ? { ...limits, since: from } : limits));
     });
   const abort = (): void => void watch.close();
+  const keepsAlive = parts.some(({ capabilities }) => awaitsOtherPrograms(capabilities, options));
   const watched: WatchedParts = {
     ...owner,
     bufferLimit,
+    keepAlive: keepsAlive ? new KeepAlive() : undefined,
     open,
     joined: (cursors) => joinCursors(owner.scope, cursors),
     ended: (part) => (signal?.aborted === true ? undefined : owner.ended(part)),

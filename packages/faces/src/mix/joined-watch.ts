@@ -1,21 +1,23 @@
 /** Merges the watches of several parts into one. */
 
 import {
-  compareReferences,
   type Cursor,
   type ResourceRef,
   type StoreBackend,
+  systemClock,
   type Watch,
   type WatchEvent,
 } from "@engenho/sdk";
+import { type KeepAlive, TimeSlices } from "@engenho/sdk/internal";
 import type { Cursors } from "./cursors.ts";
-import { EventQueue } from "./event-queue.ts";
-import { withoutPosition } from "./positions.ts";
+import { MergedEvents, type PartEvent } from "./merged-events.ts";
 
 /** What a joined watch needs from the mix or federation that owns it. */
 export interface WatchedParts {
-  /** How many live events may be buffered before the reader gets a reset. */
+  /** How many events the writers may get ahead of the reader before it gets a reset. */
   readonly bufferLimit: number;
+  /** Held for each pending call of `next`. */
+  readonly keepAlive: KeepAlive | undefined;
   /** Opens a watch on every part, from these cursors or else from the current state. */
   open(since?: Cursors): Promise<ReadonlyMap<StoreBackend, Watch>>;
   /** Whether the routes assign a resource to the part that reported it. */
@@ -35,27 +37,37 @@ export interface WatchedParts {
   closed(watch: JoinedWatch): void;
 }
 
-type Change = Extract<WatchEvent, { readonly resource: unknown }>;
+type Step = IteratorResult<WatchEvent, undefined>;
 
 interface Source {
   readonly part: StoreBackend;
   readonly watch: Watch;
   readonly events: AsyncIterator<WatchEvent, undefined>;
-  /** The next event of this part, not yet passed to the reader. */
-  head: Change | undefined;
-  /** Whether its first bookmark has arrived. */
-  isCaughtUp: boolean;
+  /** How many more events to read from it. It is being read while this is above zero. */
+  wanted: number;
 }
 
+const slices = TimeSlices.of(systemClock);
+
 /**
- * Emits the parts' initial states merged in list order, then one bookmark, then the changes of all
- * parts.
+ * Reads one event from every part for each call of `next`. So each part sees the reader's own pace,
+ * and can tell whether it has fallen behind. A part that was only read in its turn would see a
+ * stalled reader, and one that was read without limit would hand over its whole backlog at once.
+ *
+ * A replay of up to `bufferLimit` events leaves no such backlog. After it, the parts are read
+ * without limit, so that `bufferLimit` holds exactly for all of them together.
  */
 export class JoinedWatch implements Watch {
   readonly #parts: WatchedParts;
-  readonly #queue: EventQueue = new EventQueue();
+  /** The pending calls of `next`. Passing a rejected promise rejects one. */
+  readonly #readers: ((step: Step | Promise<Step>) => void)[] = [];
   #sources: readonly Source[] = [];
-  #cursors: Map<StoreBackend, Cursor>;
+  /** Undefined from a reset until the parts' watches are open again. */
+  #events: MergedEvents | undefined;
+  #resetReason: string | undefined;
+  #mustReopen = false;
+  #isEnded = false;
+  #error: unknown;
 
   /**
    * @param watches The result of `parts.open`.
@@ -65,18 +77,17 @@ export class JoinedWatch implements Watch {
   constructor(
     parts: WatchedParts,
     watches: ReadonlyMap<StoreBackend, Watch>,
-    since: Cursors = new Map(),
+    since?: Cursors,
     reset?: string,
   ) {
     this.#parts = parts;
-    this.#cursors = new Map(since);
-    if (reset !== undefined) this.#queue.push({ type: "reset", reason: reset });
-    void this.#follow(watches);
+    this.#resetReason = reset;
+    this.#follow(watches, since);
   }
 
   [Symbol.asyncIterator](): AsyncIterator<WatchEvent, undefined> {
     return {
-      next: () => this.#queue.next(),
+      next: () => this.#next(),
       return: async () => {
         await this.close();
         return { done: true, value: undefined };
@@ -85,7 +96,9 @@ export class JoinedWatch implements Watch {
   }
 
   async close(): Promise<void> {
-    this.#queue.clear();
+    this.#events = undefined;
+    this.#resetReason = undefined;
+    this.#error = undefined;
     this.#end();
   }
 
@@ -93,10 +106,60 @@ export class JoinedWatch implements Watch {
     return this.close();
   }
 
+  #next(): Promise<Step> {
+    const step = new Promise<Step>((resolve) => this.#readers.push(resolve));
+    this.#parts.keepAlive?.hold();
+    this.#askParts(1);
+    // A replay that was read ahead may be long, and no part pauses it any more.
+    if (this.#events?.isReplaying === true && slices.isOver)
+      void slices.pause().then(() => this.#serve());
+    else this.#serve();
+    return step;
+  }
+
+  /** Resolves as many pending calls of `next` as possible. */
+  #serve(): void {
+    while (this.#readers.length > 0) {
+      const event = this.#take();
+      if (event === undefined && !this.#isEnded) {
+        if (this.#mustReopen) void this.#reopen().catch((error: unknown) => this.#end(error));
+        return;
+      }
+      const reader = this.#readers.shift();
+      this.#parts.keepAlive?.release();
+      reader?.(event === undefined ? this.#lastStep() : { done: false, value: event });
+    }
+  }
+
+  #take(): WatchEvent | undefined {
+    const reason = this.#resetReason;
+    this.#resetReason = undefined;
+    if (reason !== undefined) return { type: "reset", reason };
+    const event = this.#events?.take();
+    if (event?.type === "bookmark" && !this.#isPaced) this.#askParts(Infinity);
+    return event;
+  }
+
+  get #isPaced(): boolean {
+    const events = this.#events;
+    return events === undefined || events.isReplaying || events.replayed > this.#parts.bufferLimit;
+  }
+
+  /** Rejects once with the error, if there is one, and returns `done` after that. */
+  async #lastStep(): Promise<Step> {
+    const error = this.#error;
+    this.#error = undefined;
+    if (error !== undefined) throw error;
+    return { done: true, value: undefined };
+  }
+
+  /** An error is delivered after the buffered events. */
   #end(error?: unknown): void {
-    if (this.#queue.isEnded) return;
+    if (this.#isEnded) return;
+    this.#isEnded = true;
+    this.#error = error === undefined ? undefined : this.#parts.reported(error);
     this.#drop();
-    this.#queue.end(error === undefined ? undefined : this.#parts.reported(error));
+    this.#serve();
     this.#parts.closed(this);
   }
 
@@ -105,112 +168,68 @@ export class JoinedWatch implements Watch {
     this.#sources = [];
   }
 
-  async #follow(watches: ReadonlyMap<StoreBackend, Watch>): Promise<void> {
-    const sources = [...watches].map(([part, watch]): Source => {
-      const events = watch[Symbol.asyncIterator]();
-      return { part, watch, events, head: undefined, isCaughtUp: false };
+  #follow(watches: ReadonlyMap<StoreBackend, Watch>, since?: Cursors): void {
+    this.#sources = [...watches].map(([part, watch]): Source => {
+      return { part, watch, events: watch[Symbol.asyncIterator](), wanted: 0 };
     });
-    this.#sources = sources;
-    if (this.#queue.isEnded) return this.#drop();
-    if (!(await this.#catchUp(sources))) return;
-    this.#queue.push({ type: "bookmark", cursor: this.#parts.joined(this.#cursors) });
-    for (const source of sources) void this.#followLive(source);
+    if (this.#isEnded) return this.#drop();
+    this.#events = new MergedEvents(
+      watches.keys(),
+      (cursors) => this.#parts.joined(cursors),
+      since,
+    );
+    this.#askParts(this.#readers.length);
   }
 
-  /**
-   * Merges the events that precede each part's first bookmark, at the reader's pace. Each part
-   * emits them in list order, so the result is in list order too. Resolves to false if the watch
-   * ended or restarted in the meantime.
-   */
-  async #catchUp(sources: readonly Source[]): Promise<boolean> {
-    for (;;) {
-      await this.#queue.demanded();
-      for (const source of sources) {
-        while (source.head === undefined && !source.isCaughtUp) {
-          const event = await this.#next(source);
-          if (event === undefined || !this.#sources.includes(source)) return false;
-          if (event.type === "bookmark") source.isCaughtUp = true;
-          else if (this.#parts.isPlaced(event.resource.ref, source.part)) source.head = event;
-          if (event.type === "bookmark") this.#cursors.set(source.part, event.cursor);
-        }
-      }
-      const first = firstOf(sources);
-      if (first?.head === undefined) return true;
-      this.#pass(first, first.head);
-      first.head = undefined;
+  #askParts(count: number): void {
+    // Without a limit, a part that was quiet for long would never see that the reader has stalled.
+    const most = this.#isPaced ? Math.max(this.#parts.bufferLimit, this.#readers.length) : Infinity;
+    for (const source of this.#sources) {
+      const isBeingRead = source.wanted > 0;
+      source.wanted = Math.min(source.wanted + count, most);
+      if (!isBeingRead) void this.#read(source);
     }
   }
 
-  async #followLive(source: Source): Promise<void> {
-    for (;;) {
-      const event = await this.#next(source);
-      // Another part may have been reset since `#next` checked. An event from before the reset must
-      // not follow it.
-      if (event === undefined || !this.#sources.includes(source)) return;
-      const { bufferLimit } = this.#parts;
-      if (event.type !== "bookmark" && !this.#parts.isPlaced(event.resource.ref, source.part))
-        this.#cursors.set(source.part, event.cursor);
-      else if (event.type === "bookmark" || this.#queue.length < bufferLimit)
-        this.#pass(source, event);
-      else
-        return this.#restart(
-          `the reader fell behind: more than ${bufferLimit} events were waiting`,
-        );
-    }
-  }
-
-  /**
-   * Returns a part's next event, or undefined if the watch ended or restarted. A reset of any part
-   * restarts it.
-   */
-  async #next(
-    source: Source,
-  ): Promise<Exclude<WatchEvent, { readonly type: "reset" }> | undefined> {
+  async #read(source: Source): Promise<void> {
     try {
-      const step = await source.events.next();
-      if (!this.#sources.includes(source)) return undefined;
-      if (step.done === true) this.#end(this.#parts.ended(source.part));
-      else if (step.value.type === "reset") this.#restart(step.value.reason);
-      else return step.value;
+      while (source.wanted > 0 && this.#sources.includes(source)) {
+        const step = await source.events.next();
+        // An event from before another part's reset must not follow that reset.
+        if (!this.#sources.includes(source)) return;
+        if (step.done === true) this.#end(this.#parts.ended(source.part));
+        else if (step.value.type === "reset") this.#restart(step.value.reason);
+        else this.#add(source, step.value);
+      }
     } catch (error) {
       if (this.#sources.includes(source)) this.#end(error);
     }
-    return undefined;
   }
 
-  #pass({ part }: Source, event: Exclude<WatchEvent, { readonly type: "reset" }>): void {
-    this.#cursors.set(part, event.cursor);
-    const cursor = this.#parts.joined(this.#cursors);
-    if (event.type === "bookmark") this.#queue.push({ type: event.type, cursor });
-    else this.#queue.push({ type: event.type, resource: withoutPosition(event.resource), cursor });
+  #add(source: Source, event: PartEvent): void {
+    const events = this.#events as MergedEvents;
+    if (event.type !== "bookmark" && !this.#parts.isPlaced(event.resource.ref, source.part))
+      return events.skip(source.part, event);
+    if (events.add(source.part, event)) source.wanted--;
+    this.#serve();
+    // A reader can keep up with each part, and still be slower than all of them together.
+    const { bufferLimit } = this.#parts;
+    if (events.waiting > bufferLimit + (this.#isPaced ? events.replayed : 0))
+      this.#restart(`the reader fell behind: more than ${bufferLimit} events were waiting`);
   }
 
-  /** A reset makes the reader discard its whole state, so the watches of all parts are reopened. */
+  /** A reset replaces the reader's whole state, so the watches of all parts are reopened. */
   #restart(reason: string): void {
     this.#drop();
-    this.#cursors = new Map();
-    this.#queue.clear();
-    this.#queue.push({ type: "reset", reason });
-    void this.#reopen().catch((error: unknown) => this.#end(error));
+    this.#events = undefined;
+    this.#resetReason = reason;
+    this.#mustReopen = true;
+    this.#serve();
   }
 
   async #reopen(): Promise<void> {
-    await this.#queue.demanded();
+    this.#mustReopen = false;
     await this.#parts.restored();
-    if (!this.#queue.isEnded) await this.#follow(await this.#parts.open());
+    if (!this.#isEnded) this.#follow(await this.#parts.open());
   }
-}
-
-/** Returns the source whose next event comes first in list order. */
-function firstOf(sources: readonly Source[]): Source | undefined {
-  let first: Source | undefined;
-  for (const source of sources) {
-    if (source.head === undefined) continue;
-    if (
-      first?.head === undefined ||
-      compareReferences(source.head.resource.ref, first.head.resource.ref) < 0
-    )
-      first = source;
-  }
-  return first;
 }

@@ -8,12 +8,12 @@ import {
   type Watch,
   type WatchEvent,
 } from "@engenho/sdk";
-import { SharedCall } from "@engenho/sdk/internal";
+import { inBackground, SharedCall } from "@engenho/sdk/internal";
 
 /** The delay before a failed watch is reopened, unless a request needs it sooner. */
 const retryMs = 1_000;
 
-const watchOptions = { bufferLimit: 65_536, skipDamaged: true };
+const watchOptions = inBackground({ bufferLimit: 65_536, skipDamaged: true });
 
 export interface FeedReader {
   /** Every watch starts with a `reset`, so the reader need not know when one was reopened. */

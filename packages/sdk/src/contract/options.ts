@@ -95,7 +95,10 @@ export interface WatchOptions {
   readonly signal?: AbortSignal;
   /** Resume after this cursor instead of replaying the current state. */
   readonly since?: Cursor;
-  /** The number of events buffered for a slow consumer before it gets a `reset`. Default: 1,024. */
+  /**
+   * How many events the writers may get ahead of the consumer before it gets a `reset`. Reading the
+   * initial state counts as keeping up. Default: 1,024.
+   */
   readonly bufferLimit?: number;
   /**
    * Leaves out corrupt entries instead of rejecting with `corrupt`. `diagnostics().damaged` lists

@@ -100,7 +100,8 @@ export interface StoreBackend extends AsyncDisposable {
 
   /**
    * Watches a kind. Delivers the current resources as `added` events in list order, then a
-   * `bookmark`, then every change exactly once. A consumer that falls behind gets a `reset`.
+   * `bookmark`, then the changes. If other clients write to the store, rapid changes to one
+   * resource may arrive as one event. A consumer that falls behind gets a `reset`.
    */
   watch(
     kind: string,

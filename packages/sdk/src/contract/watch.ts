@@ -35,7 +35,7 @@ export type WatchEvent =
       /** With the `position` capability: all later changes have a higher position. */
       readonly position?: string;
     }
-  /** Discard your copy. A full replay and a bookmark follow. */
+  /** A full replay and a bookmark follow. Remove from your copy whatever the replay lacks. */
   | {
       /** The stream starts over. */
       readonly type: "reset";

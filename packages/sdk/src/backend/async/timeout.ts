@@ -3,7 +3,7 @@
 import type { Clock } from "./clock.ts";
 
 /** The longest delay that setTimeout supports, in milliseconds. */
-const longestTimerMs = 2 ** 31 - 1;
+export const longestTimerMs: number = 2 ** 31 - 1;
 
 /** A restartable one-shot timer. A delay longer than setTimeout supports means no timeout. */
 export class Timeout {

@@ -40,6 +40,7 @@ export class Liveness {
   readonly #parts: LivenessParts;
   /** Runs while the stream is connected, behind the system, and not advancing. */
   readonly #silence: Timeout;
+  /** Runs while a watch is open. One that nobody reads must not keep the process running. */
   readonly #idle: Timeout;
   /** The highest position that the driver has returned since the last load. */
   #known: Position | undefined;
@@ -54,7 +55,7 @@ export class Liveness {
     this.#parts = parts;
     this.stall = new Timeout(clock, timeoutMs, () => this.#stalled());
     this.#silence = new Timeout(clock, timeoutMs / 2, () => this.#silent());
-    this.#idle = new Timeout(clock, idleSyncMs, () => void this.#probe());
+    this.#idle = new Timeout(unreferenced(clock), idleSyncMs, () => void this.#probe());
   }
 
   watchOpened(): void {
@@ -148,4 +149,16 @@ export class Liveness {
     else this.#parts.reconnect(error);
     this.#hasProbeFailed = true;
   }
+}
+
+function unreferenced(clock: Clock): Clock {
+  return {
+    now: () => clock.now(),
+    setTimeout: (callback, ms) => {
+      const timer = clock.setTimeout(callback, ms);
+      (timer as { unref?: () => void }).unref?.();
+      return timer;
+    },
+    clearTimeout: (timer) => clock.clearTimeout(timer),
+  };
 }

@@ -5,10 +5,12 @@ import { refuseAborted } from "../async/unless-aborted.ts";
 import type { Entry } from "../cache/entry.ts";
 import type { Position } from "../feed-event.ts";
 import type { StoreState } from "../store-state.ts";
+import type { KeepAlive } from "./keep-alive.ts";
 import { type WatchScope, WatchStream } from "./watch-stream.ts";
 
 interface WatchOwner {
   readonly canResume: boolean;
+  readonly keepAlive: KeepAlive | undefined;
   /** Adds the backend's name and the verb to an error. */
   readonly reported: (error: unknown) => Error;
 }
@@ -20,7 +22,7 @@ export function openWatch(
   state: StoreState,
   scope: WatchScope,
   { signal, since, skipDamaged = false }: WatchOptions,
-  { canResume, reported }: WatchOwner,
+  { canResume, keepAlive, reported }: WatchOwner,
 ): Watch {
   // The signal may have been aborted since the caller's last await, when no listener was attached.
   refuseAborted(signal);
@@ -36,6 +38,7 @@ export function openWatch(
       return cache.list(scope.kind, scope.namespace, slices);
     },
     slices,
+    keepAlive,
     get cursor(): Cursor {
       return broadcaster.cursor;
     },

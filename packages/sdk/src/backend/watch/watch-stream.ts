@@ -5,6 +5,8 @@ import type { TimeSlices } from "../async/time-slices.ts";
 import type { Entry } from "../cache/entry.ts";
 import type { Position } from "../feed-event.ts";
 import type { Change, Subscriber } from "./broadcaster.ts";
+import { Fifo } from "./fifo.ts";
+import type { KeepAlive } from "./keep-alive.ts";
 
 /** What a watch needs from its backend. */
 export interface WatchSource {
@@ -18,6 +20,8 @@ export interface WatchSource {
   readonly cursor: Cursor;
   readonly replayCursor: Cursor;
   readonly position?: Position | undefined;
+  /** Held for each pending call of `next`. */
+  readonly keepAlive?: KeepAlive | undefined;
   render(entry: Entry, format: ResourceFormat): Resource;
   /** Called once when the watch ends, for any reason. */
   closed(stream: WatchStream): void;
@@ -49,18 +53,21 @@ export class WatchStream implements Watch, Subscriber {
   #replay: Iterator<WatchEvent> | undefined;
   /** Set while the replay waits for its entries or for a time slice. Calls of `next` wait too. */
   #paused: Promise<Iterator<WatchEvent>> | undefined;
-  #live: Change[] = [];
+  readonly #live = new Fifo<Change>();
   /**
-   * The number of `#live` items already read. Shifting them off one by one would move the rest each
-   * time.
+   * How far the writers have got ahead of the consumer. A replayed event counts as progress too, or
+   * no consumer would get through a long replay of a busy store.
    */
-  #liveRead = 0;
+  #behind = 0;
   #resetReason: string | undefined;
   #error: Error | undefined;
   #ended = false;
   readonly #waiters: Waiter[] = [];
   /** Shared by all calls of `next`, to avoid allocating a closure per event and watch. */
-  readonly #wait = (resolve: Waiter): void => void this.#waiters.push(resolve);
+  readonly #wait = (resolve: Waiter): void => {
+    this.#waiters.push(resolve);
+    this.#source.keepAlive?.hold();
+  };
 
   /** Starts with the missed changes, or with the whole state if `missed` is undefined. */
   constructor(source: WatchSource, scope: WatchScope, missed: readonly Change[] | undefined) {
@@ -74,14 +81,14 @@ export class WatchStream implements Watch, Subscriber {
     if (this.#ended || this.#resetReason !== undefined || !this.#concerns(change)) return;
     // A consumer that is waiting for the replay has not fallen behind.
     const isWaiting = this.#waiters.length > 0;
-    if (!isWaiting && this.#live.length - this.#liveRead >= this.#scope.bufferLimit) {
+    if (!isWaiting && ++this.#behind > this.#scope.bufferLimit) {
       this.reset(
         `the reader fell behind: more than ${this.#scope.bufferLimit} events were waiting`,
       );
       return;
     }
     // Unless the replay is paused, a waiting consumer has already read all earlier events.
-    const waiter = this.#paused === undefined ? this.#waiters.shift() : undefined;
+    const waiter = this.#paused === undefined ? this.#takeWaiter() : undefined;
     if (waiter === undefined) this.#live.push(change);
     else waiter({ done: false, value: this.#event(change) });
   }
@@ -140,9 +147,15 @@ export class WatchStream implements Watch, Subscriber {
     while (this.#waiters.length > 0 && this.#paused === undefined) {
       const event = this.#take();
       if (event === undefined && !this.#ended) return;
-      const waiter = this.#waiters.shift() as Waiter;
+      const waiter = this.#takeWaiter() as Waiter;
       waiter(event === undefined ? this.#lastStep() : { done: false, value: event });
     }
+  }
+
+  #takeWaiter(): Waiter | undefined {
+    const waiter = this.#waiters.shift();
+    if (waiter !== undefined) this.#source.keepAlive?.release();
+    return waiter;
   }
 
   /** A separate method, because a closure in `#take` would slow down every event. */
@@ -171,6 +184,7 @@ export class WatchStream implements Watch, Subscriber {
 
   #take(): WatchEvent | undefined {
     if (this.#resetReason !== undefined) return this.#startOver(this.#resetReason);
+    if (this.#behind > 0) this.#behind--;
     const replay = this.#replay;
     if (replay !== undefined) {
       const replayed = replay.next();
@@ -180,14 +194,8 @@ export class WatchStream implements Watch, Subscriber {
         return replayed.value;
       }
     }
-    const change = this.#live[this.#liveRead];
-    if (change === undefined) return undefined;
-    this.#liveRead++;
-    if (this.#liveRead > this.#live.length / 2) {
-      this.#live = this.#live.slice(this.#liveRead);
-      this.#liveRead = 0;
-    }
-    return this.#event(change);
+    const change = this.#live.shift();
+    return change === undefined ? undefined : this.#event(change);
   }
 
   #startOver(reason: string): WatchEvent | undefined {
@@ -240,8 +248,8 @@ export class WatchStream implements Watch, Subscriber {
   }
 
   #clearLive(): void {
-    this.#live = [];
-    this.#liveRead = 0;
+    this.#live.clear();
+    this.#behind = 0;
   }
 
   #dropWaiting(): void {

@@ -1,8 +1,14 @@
 /** The SDK recovers from change streams that stay silent, and reports those that do not end. */
 
-import { BackendError, type BackendOptions, createBackend, type StoreBackend } from "@engenho/sdk";
+import {
+  BackendError,
+  type BackendOptions,
+  createBackend,
+  type StoreBackend,
+  systemClock,
+} from "@engenho/sdk";
 import { ManualClock } from "@engenho/testbed";
-import { beforeEach, expect, test } from "vitest";
+import { beforeEach, expect, test, vi } from "vitest";
 import { body, failure, ref } from "../support.ts";
 import { SharedSystem, SystemDriver } from "./shared-system.ts";
 import { eventsOf, nothingUntil, silence } from "./support.ts";
@@ -152,4 +158,12 @@ test("a stream that ends on abort leaves no trace in the diagnostics", async () 
   await clock.move(feedTimeoutMs);
   expect(backend.diagnostics().lastError).toBeNull();
   expect(backend.diagnostics()["feed"]).not.toHaveProperty("ignoredAbort");
+});
+
+test("the probes for a watch that nobody reads do not keep the process running", async () => {
+  await using backend = await open({ clock: systemClock });
+  using timers = vi.spyOn(systemClock, "setTimeout");
+  await backend.watch("Job", undefined, "native");
+  const probe = timers.mock.results.at(-1)?.value as NodeJS.Timeout;
+  expect(probe.hasRef()).toBe(false);
 });
