@@ -7,6 +7,8 @@ import { UsageError } from "@engenho/sdk/internal";
 export interface Terminal {
   /** Writes a line of the result to standard output. */
   readonly print: (line: string) => void;
+  /** Resolves when standard output has room for more lines, or the signal is aborted. */
+  readonly drained?: (signal: AbortSignal) => Promise<void>;
   /** Writes a message to standard error. */
   readonly log: (line: string) => void;
   /**

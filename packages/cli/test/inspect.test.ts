@@ -3,6 +3,7 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { main } from "../src/main.ts";
 import {
   configMap,
   engenho,
@@ -89,4 +90,25 @@ test("commands use a backend's default namespace, and doctor shows its warnings,
     const { stdout } = await engenho("doctor", address, backend);
     expect(stdout).toMatch(/^note .*: no locks\nproblem .*: no Widgets$/m);
   }
+});
+
+test("watch prints an event only when its output has room", async () => {
+  const store = await storeWith(configMap("one") + configMap("two"));
+  const url = await start(["serve", store, "--port", "0"]).shows(/is at (\S+),/);
+  const interrupt = Promise.withResolvers<void>();
+  const steps: string[] = [];
+  await main(["watch", "cm", "-o", "name", "-s", url], {
+    print: (line) => {
+      steps.push(line);
+      if (line.endsWith("two")) interrupt.resolve();
+    },
+    drained: async () => {
+      await new Promise(setImmediate);
+      steps.push("room");
+    },
+    log: (line) => void steps.push(line),
+    environment: {},
+    untilInterrupted: () => interrupt.promise,
+  });
+  expect(steps).toEqual(["ADDED configmap/one", "room", "ADDED configmap/two", "room"]);
 });

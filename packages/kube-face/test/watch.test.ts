@@ -99,7 +99,12 @@ async function watchUnread(
   const selection = { isInScope: () => true, matches: () => true, hasSelectors: false };
   const request = { query: new URLSearchParams(), rendering, selection, isPolled: false };
   watchObjects(cache, request, response);
-  return { response, change: () => backend.delete({ kind: "ConfigMap", name: "a" }), cache };
+  return {
+    response,
+    change: () => backend.delete({ kind: "ConfigMap", name: "a" }),
+    cache,
+    backend,
+  };
 }
 
 test("an ended watch writes nothing more while its client is still reading", async () => {
@@ -115,6 +120,25 @@ test("an ended watch writes nothing more while its client is still reading", asy
 test("the initial state does not count towards the buffer limit", async () => {
   const { response } = await watchUnread(70);
   expect(response.destroyed).toBe(false);
+});
+
+test("a client that keeps up gets a large state of a busy kind, and one that stalls is cut off", async () => {
+  const unread: (() => void)[] = [];
+  const output = new Writable({ write: (_line, _encoding, done) => void unread.push(done) });
+  const text = "x".repeat(1024 * 1024);
+  const { backend, cache } = await watchUnread(70, output, text);
+  const write = async (n: number): Promise<void> => {
+    await backend.apply("json", manifest(configMap("a", { text, n: String(n) })));
+    await cache.catchUp();
+  };
+  for (let n = 0; n < 70; n++) {
+    await write(n);
+    expect(output.destroyed).toBe(false);
+    while (unread.length === 0) await new Promise(setImmediate);
+    unread.shift()?.();
+  }
+  for (let n = 0; n < 66; n++) await write(n);
+  expect(output.destroyed).toBe(true);
 });
 
 test("the initial state is rendered only as fast as the client reads it", async () => {

@@ -42,8 +42,11 @@ export const watch: Command = {
       selected.query,
       format === "json" ? "object" : "table",
       stop.signal,
-    ))
+    )) {
       for (const line of linesOf(event)) terminal.print(line);
+      // Otherwise the lines for a stalled pipe would pile up without limit.
+      await terminal.drained?.(stop.signal);
+    }
     if (!stop.signal.aborted) throw new BackendError("unavailable", `${address} closed the watch`);
   },
 };

@@ -25,6 +25,7 @@ interface Batch {
 export class EventWriter {
   readonly #output: Writable;
   readonly #backlog: Batch[] = [];
+  /** How far the changes have got ahead of the client. */
   #backlogBytes = 0;
   #isWriting = false;
   #isEnding = false;
@@ -46,6 +47,17 @@ export class EventWriter {
     else if (!this.#isWriting) this.#writeBacklog().catch(() => this.#output.destroy());
   }
 
+  /**
+   * Yields the items that a watch starts with, and counts each as the client's progress. Otherwise
+   * no client would get through a large initial state of a busy kind.
+   */
+  *counting<T>(items: readonly T[], bytesOf: (item: T) => number): Generator<T> {
+    for (const item of items) {
+      yield item;
+      this.#advance(bytesOf(item));
+    }
+  }
+
   /** Ends the stream after the events that were already added. */
   end(): void {
     this.#isEnding = true;
@@ -54,6 +66,10 @@ export class EventWriter {
 
   get #isOpen(): boolean {
     return !this.#output.writableEnded && !this.#output.destroyed;
+  }
+
+  #advance(bytes: number): void {
+    this.#backlogBytes = Math.max(0, this.#backlogBytes - bytes);
   }
 
   async #writeBacklog(): Promise<void> {
@@ -65,7 +81,7 @@ export class EventWriter {
           if (!this.#output.write(`${JSON.stringify(event)}\n`)) await drained(this.#output);
           if (slices.isOver) await slices.pause();
         }
-        this.#backlogBytes -= bytes;
+        this.#advance(bytes);
       }
     }
     this.#isWriting = false;

@@ -85,11 +85,12 @@ function sendStart(cache: KindCache, request: WatchRequest, writer: EventWriter)
     writer.add([{ type: "ERROR", object: toApiError(error).status }]);
     writer.end();
   };
+  const bytesOf = (object: CachedObject): number => cache.sizeOf(object) + changeOverheadBytes;
   const since = requestedVersion(query);
   const wantsInitialEvents = isTrue(query, "sendInitialEvents");
   if (wantsInitialEvents || (since === 0n && !query.has("sendInitialEvents"))) {
     const end = bookmark(rendering, cache.latest, { "k8s.io/initial-events-end": "true" });
-    writer.add(stateEvents([...cache.values()], request));
+    writer.add(stateEvents(writer.counting([...cache.values()], bytesOf), request));
     if (wantsInitialEvents) writer.add([end]);
   } else if (cache.hasPositions && since > cache.latest) {
     awaitVersion(cache, since).catch(fail);
@@ -97,14 +98,15 @@ function sendStart(cache: KindCache, request: WatchRequest, writer: EventWriter)
   } else if (since > 0n) {
     const missed =
       cache.changesSince(since) ?? (earlier && changesBetween(earlier, since, cache.values()));
-    if (missed !== undefined) writer.add(changeEvents(missed, request));
+    const counted = missed && writer.counting(missed, ({ object }) => bytesOf(object));
+    if (counted !== undefined) writer.add(changeEvents(counted, request));
     else fail(new ApiError(410, "Expired", `too old resource version: ${since} (${cache.latest})`));
   }
   return -1n;
 }
 
 function* stateEvents(
-  objects: readonly CachedObject[],
+  objects: Iterable<CachedObject>,
   { rendering, selection }: WatchRequest,
 ): Generator<WatchEvent> {
   for (const object of objects)
@@ -112,7 +114,7 @@ function* stateEvents(
 }
 
 function* changeEvents(
-  changes: readonly Change[],
+  changes: Iterable<Change>,
   { rendering, selection }: WatchRequest,
 ): Generator<WatchEvent> {
   for (const { type, object, before } of changes) {
