@@ -190,6 +190,13 @@ export const watchOpeningMutants: readonly Mutant[] = [
     make: inMemory(withBufferLimit((limit) => Math.max(1, limit - 1))),
   },
   {
+    id: "watch-abandons-busy-replay",
+    title: "starts the initial state again once more than bufferLimit changes wait behind it",
+    breaks: ["WATCH-041"],
+    says: /of the initial state: expected "added".*"reset"/,
+    make: inMemory(abandonsBusyReplay),
+  },
+  {
     id: "watch-slow-reader-blocks-apply",
     title: "makes writers wait until every watch has read their changes",
     breaks: ["WATCH-019"],
@@ -344,6 +351,33 @@ function withBufferLimit(change: (limit: number) => number): Bug {
     reached();
     return inner.watch(kind, namespace, format, { ...options, bufferLimit: change(limit) });
   });
+}
+
+/** Gives a reader no credit for the events of the initial state that it has read. */
+function abandonsBusyReplay(inner: StoreBackend, reached: Reached): Partial<StoreBackend> {
+  let writes = 0;
+  const restarting = distorting(async function* (events, _, { isResumed, bufferLimit }) {
+    let replayed: WatchEvent[] | undefined = isResumed ? undefined : [];
+    let writesBefore = writes;
+    for await (const event of events) {
+      if (event.type !== "added") replayed = undefined;
+      if (replayed !== undefined && writes - writesBefore > bufferLimit) {
+        reached();
+        writesBefore = writes;
+        yield { type: "reset", reason: "too many changes are waiting" };
+        yield* replayed;
+      }
+      replayed?.push(event);
+      yield event;
+    }
+  });
+  return {
+    ...restarting(inner, reached),
+    apply: (format, body, options) => {
+      writes++;
+      return inner.apply(format, body, options);
+    },
+  };
 }
 
 /** Counts each watch's unread events, and delays an apply's result while too many are waiting. */

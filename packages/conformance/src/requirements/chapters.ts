@@ -44,6 +44,7 @@ function shouldOf(must: Must): Must {
 }
 
 export const coreShould: Must = shouldOf(coreMust);
+export const watchShould: Must = shouldOf(watchMust);
 export const concurrencyShould: Must = shouldOf(concurrencyMust);
 export const externalShould: Must = shouldOf(externalMust);
 export const durabilityShould: Must = shouldOf(durabilityMust);

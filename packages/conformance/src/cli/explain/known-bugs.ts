@@ -158,6 +158,7 @@ export const knownBugs: Readonly<Record<string, readonly string[]>> = {
   "WATCH-038": ["silently ends a watch after five minutes","loses the first event after a minute without events"],
   "WATCH-039": ["resumes from the oldest remaining change after its history was trimmed, without a reset"],
   "WATCH-040": ["uses a position counter as its cursor, which restarts at zero when the store is opened again"],
+  "WATCH-041": ["starts the initial state again once more than bufferLimit changes wait behind it"],
   "SNAP-001": ["encodes an empty snapshot with an indefinite length"],
   "SNAP-002": ["orders a snapshot by UTF-16 units","re-encodes every envelope in a snapshot"],
   "SNAP-003": ["writes revisions into its snapshots"],

@@ -20,6 +20,7 @@ import {
   optional,
   overwriteBuffers,
   readDuringWrites,
+  readFasterThanWriter,
   reapplyAll,
   refillBufferAfterReset,
   reopen,
@@ -47,7 +48,7 @@ import {
   writeWithoutWaiting,
 } from "../../checks/scenarios/index.ts";
 import { allOf, condition } from "../applicability.ts";
-import { watchMust } from "../chapters.ts";
+import { watchMust, watchShould } from "../chapters.ts";
 import {
   acceptsAnything,
   declares,
@@ -345,7 +346,7 @@ export const watchLiveRequirements: readonly Requirement[] = [
   watchMust({
     id: "WATCH-019",
     title:
-      "A stalled reader does not block writers. When more than `bufferLimit` events are waiting, it receives a `reset` followed by the current state.",
+      "A stalled reader does not block writers. When more than `bufferLimit` events arrive while it reads nothing, it receives a `reset` followed by the current state.",
     why: "One stuck reader must not stop the store or exhaust its memory.",
     fix: "Limit each watch's queue. On overflow, replace its contents with a reset, and never wait for the reader.",
     check: scenario(fillWatchBuffer({ excess: 8, bufferLimit: 4 })),
@@ -408,5 +409,14 @@ export const watchLiveRequirements: readonly Requirement[] = [
     why: "A position counter that restarts at zero makes old cursors look valid. The reader then keeps lost resources and misses new ones.",
     fix: "Put a random identifier of the run in every cursor, and answer a cursor with another identifier with a reset.",
     check: scenario(resumeCursorsOfEarlierRun()),
+  }),
+  watchShould({
+    id: "WATCH-041",
+    title:
+      "A reader that is faster than the writers receives the whole initial state and its bookmark without a `reset`, even if more than `bufferLimit` changes are made meanwhile.",
+    why: "Each reset starts the state again, so on a large and busy store the reader would never see the last resources.",
+    fix: "Compare `bufferLimit` with a counter, not with the queue's length. Add one for each change. Subtract one, down to zero, for each event that is read, including those of the initial state.",
+    reliesOn: ["WATCH-021", "WATCH-020"],
+    check: scenario(readFasterThanWriter()),
   }),
 ];

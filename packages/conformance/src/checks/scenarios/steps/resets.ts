@@ -3,6 +3,7 @@
 import type { Cursor } from "@engenho/sdk";
 import { assert, assertEqual, isOutage, rejection, show } from "../../assertions.ts";
 import { afterTimeJump } from "../../../stores/timing/time-jump.ts";
+import { recordWatch } from "../../watch-recorder.ts";
 import { closeHandles, replaceWithNewStore } from "../lifecycle.ts";
 import { needs } from "../needs.ts";
 import { plural } from "../plural.ts";
@@ -71,6 +72,43 @@ export function fillWatchBuffer({
     // A bookmark between queued events must not have a cursor ahead of them.
     watches.forbidsResets = false;
     for (const since of slow.savedCursors.slice(-1)) await watches.resume(request, since);
+  });
+}
+
+/** Makes one write for every two events that a reader takes from its initial state. */
+export function readFasterThanWriter(): Step {
+  return step(async (scenario, random) => {
+    if (!scenario.canWatch) return scenario.skipStep(needs.watch);
+    const bufferLimit = 3;
+    const [{ kind }] = scenario.population.places;
+    const place = { kind, namespace: "busy" };
+    const format = scenario.format(random, kind);
+    const refs = Array.from({ length: 14 }, (_, i) => ({ ...place, name: `r-${i}` }));
+    scenario.record(
+      `watch ${refs.length} resources with bufferLimit ${bufferLimit}; write once after every second event of the initial state`,
+    );
+    await scenario.writeAll(scenario.plan(random, refs));
+    // This reader shows when a change has arrived. Otherwise several could arrive at once.
+    const witness = await scenario.watches.open({ ...place, format });
+    await witness.settle();
+    const what = "a reader twice as fast as the writer";
+    const reader = await scenario.awaitLongCall(
+      `the watch of ${what}`,
+      recordWatch(scenario.backend, kind, place.namespace, format, { bufferLimit }),
+    );
+    try {
+      for (let read = 1; read <= refs.length; read++) {
+        const { type } = await reader.next(what);
+        assertEqual(type, "added", `${what}: event ${read} of the initial state`);
+        if (read % 2 === 1) continue;
+        await scenario.writeAll(scenario.plan(random, refs.slice(0, 1), 0));
+        await witness.settle();
+      }
+      const { type } = await reader.next(what);
+      assertEqual(type, "bookmark", `${what}: the event after the initial state`);
+    } finally {
+      await scenario.awaitCall(`close of the watch of ${what}`, reader.close());
+    }
   });
 }
 
