@@ -46,6 +46,8 @@ const done: Step = Object.freeze({ done: true, value: undefined });
 export class WatchStream implements Watch, Subscriber {
   readonly #source: WatchSource;
   readonly #scope: WatchScope;
+  /** Reading it from the source for each event would slow down a fan-out. */
+  readonly #keepAlive: KeepAlive | undefined;
   /**
    * The remaining replay events, which come before live ones. They are generated lazily from an
    * immutable view.
@@ -66,13 +68,14 @@ export class WatchStream implements Watch, Subscriber {
   /** Shared by all calls of `next`, to avoid allocating a closure per event and watch. */
   readonly #wait = (resolve: Waiter): void => {
     this.#waiters.push(resolve);
-    this.#source.keepAlive?.hold();
+    this.#keepAlive?.hold();
   };
 
   /** Starts with the missed changes, or with the whole state if `missed` is undefined. */
   constructor(source: WatchSource, scope: WatchScope, missed: readonly Change[] | undefined) {
     this.#source = source;
     this.#scope = scope;
+    this.#keepAlive = source.keepAlive;
     if (missed === undefined) this.#replayState();
     else this.#replay = this.#replayChanges(missed, bookmarkOf(source));
   }
@@ -154,7 +157,7 @@ export class WatchStream implements Watch, Subscriber {
 
   #takeWaiter(): Waiter | undefined {
     const waiter = this.#waiters.shift();
-    if (waiter !== undefined) this.#source.keepAlive?.release();
+    if (waiter !== undefined) this.#keepAlive?.release();
     return waiter;
   }
 
