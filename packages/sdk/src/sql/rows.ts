@@ -2,7 +2,7 @@
 
 import { Buffer } from "node:buffer";
 import { createHash, randomBytes } from "node:crypto";
-import type { Position, StoredEntry } from "../backend/index.ts";
+import type { LogHead, Position, StoredEntry } from "../backend/index.ts";
 import { BackendError, type ResourceRef, type Revision } from "../contract/index.ts";
 import { pluginBug, unavailable } from "./errors.ts";
 import type { SqlSystem } from "./sql-system.ts";
@@ -57,6 +57,13 @@ export function entryCountOf(commitId: string | undefined): number | undefined {
 /** The commit id keeps a revision unique even if its position is used again after a failover. */
 export function revisionOf(position: Position, commitId: string): Revision {
   return `${position}-${commitId}` as Revision;
+}
+
+/** The write that made a revision. Undefined for one that an operator has set in SQL. */
+export function commitOf(revision: Revision): LogHead | undefined {
+  const [, position, commitId] = /^(\d+)-(.+)$/.exec(revision) ?? [];
+  if (position === undefined || commitId === undefined) return undefined;
+  return { position: BigInt(position), commitId };
 }
 
 export function positionOf(revision: Revision): Position {

@@ -6,8 +6,8 @@
 import { RollbackError } from "../backend/changes/rollback.ts";
 import type { LogHead, Position, StoredEntry } from "../backend/index.ts";
 import { unavailable } from "./errors.ts";
-import { readHead, type Store } from "./head.ts";
-import { entryCountOf, integerOf, positionOf, textOf } from "./rows.ts";
+import type { Store } from "./head.ts";
+import { commitOf, entryCountOf, integerOf, textOf } from "./rows.ts";
 import type { Session } from "./session.ts";
 
 /** A count reads the whole store, so the pause before the next one doubles each time. */
@@ -35,17 +35,22 @@ export class WholeStore {
   }
 
   /**
-   * Checks entries that were read after this head. It needs no statement if they match it.
+   * Checks entries that were read between this head and the position `end`. It needs no statement
+   * if they match the head.
    *
    * @throws BackendError `unavailable`
    */
-  async checkLoad(session: Session, head: LogHead, entries: readonly StoredEntry[]): Promise<void> {
+  async checkLoad(
+    session: Session,
+    head: LogHead,
+    entries: readonly StoredEntry[],
+    end: Position,
+  ): Promise<void> {
     const newer = entries.filter(({ revision }) => !isOlder(revision, head.position));
     const loaded = { position: head.position, olderEntries: entries.length - newer.length };
     // Both are normal if others have written during the load. An operator accepts either by
     // removing the count.
-    if (newer.length > 0 && entryCountOf(head.commitId) !== undefined)
-      await this.#checkNewer(session, newer);
+    if (entryCountOf(head.commitId) !== undefined) this.#checkNewer(newer, end);
     if (loaded.olderEntries !== (entryCountOf(head.commitId) ?? loaded.olderEntries)) {
       const { total, older, recorded = total } = await this.#count(session, loaded, head);
       if (total !== recorded) throw this.#mismatch(total, recorded);
@@ -89,11 +94,8 @@ export class WholeStore {
     return (await this.#count(session, this.#loaded)).total;
   }
 
-  async #checkNewer(session: Session, entries: readonly StoredEntry[]): Promise<void> {
-    const { position } = await readHead(session, this.#store);
-    const isAhead = ({ revision }: StoredEntry): boolean =>
-      revision !== undefined && /^\d+-/.test(revision) && positionOf(revision) > position;
-    if (entries.some(isAhead))
+  #checkNewer(entries: readonly StoredEntry[], end: Position): void {
+    if (entries.some(({ revision }) => (commitOf(revision)?.position ?? end) > end))
       throw this.#refusal("some entries are newer than the store's last write");
   }
 

@@ -6,6 +6,7 @@ import { batchWrites, withPolling } from "@engenho/sdk";
 import type {
   BatchedWrite,
   Driver,
+  LoadedStore,
   LogHead,
   LogRecord,
   ResourceRef,
@@ -30,11 +31,7 @@ type LogRow = HeadRow & { previousCommitId: string } & (EntryRow | { key: string
 export function createMyBackendDriver(db: DatabaseSync): Driver {
   return withPolling(
     {
-      async load() {
-        const head = readHead(db); // before the entries, so that no change is missed
-        const rows = db.prepare("SELECT * FROM entries").all() as EntryRow[];
-        return { ...head, entries: rows.map(entryOf) };
-      },
+      load: async () => load(db),
       ...batchWrites(async (writes) => writeMany(db, writes)),
       close: async () => db.close(),
     },
@@ -46,6 +43,21 @@ export function createMyBackendDriver(db: DatabaseSync): Driver {
       },
     },
   );
+}
+
+/**
+ * Reads the head and the entries in one snapshot. An entry that is newer than the head would stay
+ * in the cache if a failover lost it.
+ */
+function load(db: DatabaseSync): LoadedStore {
+  db.exec("BEGIN"); // on a server: one statement, or the isolation level REPEATABLE READ
+  try {
+    const head = readHead(db);
+    const rows = db.prepare("SELECT * FROM entries").all() as EntryRow[];
+    return { ...head, entries: rows.map(entryOf), consistent: true };
+  } finally {
+    if (db.isTransaction) db.exec("ROLLBACK");
+  }
 }
 
 /**
