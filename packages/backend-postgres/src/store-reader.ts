@@ -8,13 +8,14 @@ import type {
   Revision,
   StoreChange,
 } from "@engenho/sdk";
+import { PageSize } from "@engenho/sdk/internal";
 import { escapeIdentifier } from "pg";
 import type { Settings } from "./client/address.ts";
 import type { Connection } from "./client/connection.ts";
 import { entryOf, referenceOf, revisionOf, storeRemoved } from "./rows.ts";
 
 const pageRecords = 1_000;
-const pageBytes = 2 * 1024 * 1024;
+const maxPageBytes = 2 * 1024 * 1024;
 
 interface HeadRow {
   readonly position: string;
@@ -39,6 +40,7 @@ export class StoreReader {
   readonly #connection: Connection;
   readonly #schema: string;
   readonly #store: string;
+  readonly #pageSize = new PageSize(maxPageBytes);
 
   constructor(connection: Connection, { schema, store }: Settings) {
     this.#connection = connection;
@@ -75,16 +77,17 @@ export class StoreReader {
   }
 
   async readAfter(position: Position, signal: AbortSignal): Promise<readonly LogRecord[]> {
-    const rows = await this.#connection.query<LogRow>(
-      `WITH page AS (
+    const sql = `WITH page AS (
          SELECT * FROM ${this.#schema}.engenho_log WHERE store = $1 AND position > $2
          ORDER BY position LIMIT ${pageRecords})
        SELECT pg_is_in_recovery() AS standby, position, previous, commit_id, previous_commit_id,
          key, envelope
-       FROM page WHERE logged_bytes <= (SELECT min(logged_bytes) FROM page) + ${pageBytes}
-       ORDER BY position`,
-      [this.#store, position],
-      { signal },
+       FROM page WHERE logged_bytes <= (SELECT min(logged_bytes) FROM page) + $3
+       ORDER BY position`;
+    const values = [this.#store, position, this.#pageSize.bytes];
+    const rows = await this.#pageSize.measure(
+      () => this.#connection.query<LogRow>(sql, values, { signal }),
+      loggedBytes,
     );
     return rows.map((row) => ({
       ...headOf(row),
@@ -93,6 +96,14 @@ export class StoreReader {
       changes: [changeOf(row)],
     }));
   }
+}
+
+/** Counts as the column `logged_bytes` does. */
+function loggedBytes(rows: readonly LogRow[]): number {
+  return rows.reduce(
+    (sum, { key, envelope }) => sum + (envelope?.length ?? 0) + key.length + 200,
+    0,
+  );
 }
 
 function headOf(row: HeadRow | undefined): LogHead {

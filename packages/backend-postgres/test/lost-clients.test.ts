@@ -77,4 +77,32 @@ describe.skipIf(server === undefined)("on a real PostgreSQL", () => {
     await administrator.query("ROLLBACK");
     expect(await names(store)).toEqual([]);
   });
+
+  test("a handle catches up over a link on which large replies never arrive", async () => {
+    let cuts = 0;
+    const proxy = createServer({ noDelay: true }, (client) => {
+      const upstream = connect(database.port, "127.0.0.1");
+      for (const socket of [client, upstream]) socket.on("error", () => {});
+      let replyBytes = 0;
+      client.on("data", () => (replyBytes = 0)).pipe(upstream);
+      upstream.on("data", (reply: Buffer) => {
+        replyBytes += reply.length;
+        if (replyBytes < 100_000) {
+          client.write(reply);
+          return;
+        }
+        cuts++;
+        for (const socket of [client, upstream]) socket.destroy();
+      });
+    });
+    await once(proxy.listen(0, "127.0.0.1"), "listening");
+    onTestFinished(() => void proxy.close());
+    const { port } = proxy.address() as AddressInfo;
+    const address = `${database.address}?store=slow&timeout=60s`;
+    const writer = await open(address);
+    const store = await open(`${address}&port=${port}&listen=false&poll=1h`);
+    for (let index = 0; index < 10; index++) await put(writer, `n${index}`, "x".repeat(10_000));
+    expect(await names(store)).toHaveLength(10);
+    expect(cuts).toBeGreaterThan(0);
+  });
 });

@@ -4,6 +4,9 @@ import type { SqlSystem } from "./sql-system.ts";
 
 export const partRows = 256;
 
+/** About what a row takes besides its reference and envelope. */
+export const rowBytes = 200;
+
 /** The most envelope bytes in a batch or a log page. A larger envelope travels alone. */
 export function partBytes({ maxEnvelopeBytes = Infinity }: SqlSystem): number {
   return Math.min(2 * 1024 * 1024, maxEnvelopeBytes);

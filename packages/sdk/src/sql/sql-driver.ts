@@ -1,5 +1,6 @@
 /** Puts the driver of one handle together. */
 
+import { PageSize } from "../backend/async/page-size.ts";
 import { batchWrites, type Driver, type LogHead, withPolling } from "../backend/index.ts";
 import { BackendError } from "../contract/index.ts";
 import type { Settings } from "./address.ts";
@@ -18,6 +19,7 @@ import { replaceStore, writeBatch } from "./write-store.ts";
 export function createSqlDriver(system: SqlSystem, settings: Settings, create: boolean): Driver {
   const store: Store = { system, id: idOf(settings.store) };
   const whole = new WholeStore(store);
+  const pageSize = new PageSize(partBytes(system));
   // Two connections, so that a read never waits for a commit.
   const forReads = new Connection(system, settings);
   const forWrites = new Connection(system, settings);
@@ -61,7 +63,7 @@ export function createSqlDriver(system: SqlSystem, settings: Settings, create: b
       async load(signal) {
         if (!isPrepared) await prepareStore(forReads, system, settings, create);
         isPrepared = true;
-        return await forReads.run((session) => loadStore(session, store, whole), signal);
+        return await forReads.run((session) => loadStore(session, store, whole, pageSize), signal);
       },
       ...batchWrites((batch) => write((session) => writeBatch(session, store, whole, batch)), {
         maxWrites: partRows,
@@ -77,7 +79,7 @@ export function createSqlDriver(system: SqlSystem, settings: Settings, create: b
     {
       latest: (signal) => forReads.run(latest, signal),
       readAfter: (position, signal) =>
-        forReads.run((session) => readLog(session, store, position), signal),
+        forReads.run((session) => readLog(session, store, position, pageSize), signal),
       pollMs: settings.pollMs,
     },
   );

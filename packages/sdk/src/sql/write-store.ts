@@ -4,16 +4,13 @@ import type { Buffer } from "node:buffer";
 import type { BatchedWrite, StoredEntry, Written } from "../backend/index.ts";
 import type { Revision } from "../contract/index.ts";
 import { lockHead, positionAfter, type Store, updateHead } from "./head.ts";
-import { partBytes, partsOf, requestBytes } from "./parts.ts";
+import { partBytes, partsOf, requestBytes, rowBytes } from "./parts.ts";
 import { bufferOf, idOf, integerOf, keyOf, newCommitId, revisionOf, textOf } from "./rows.ts";
 import { columns } from "./schema.ts";
 import { type Session, transferMs } from "./session.ts";
 import type { SqlValue } from "./sql-system.ts";
 import { trimLog, wholeLogMs } from "./trim-log.ts";
 import type { WholeStore } from "./whole-store.ts";
-
-/** About what a row takes besides its reference and envelope. */
-const rowBytes = 200;
 
 /** More bytes take more statements, but more writes do not. An empty batch only trims. */
 export async function writeBatch(

@@ -1,5 +1,6 @@
 /** `withPolling` makes a change stream from a log that can only be read. */
 
+import { once } from "node:events";
 import {
   BackendError,
   createBackend,
@@ -195,3 +196,24 @@ test("the first successful poll ends an outage, also soon after another one", as
     await store.apply("native", body(name));
   }
 });
+
+test.for([
+  { timeouts: 1, loads: 1 },
+  { timeouts: Infinity, loads: 2 },
+])(
+  "a page that times out $timeouts times is passed with $loads loads",
+  async ({ timeouts, loads }) => {
+    let reads = 0;
+    await using store = await open({
+      async readAfter(after, signal) {
+        if (reads++ < timeouts) await once(signal, "abort");
+        signal.throwIfAborted();
+        return await readAfter(after);
+      },
+    });
+    put("a");
+    await Promise.all([failure(store.get(ref("a"), "native")), clock.move(30_000)]);
+    expect((await store.get(ref("a"), "native")).body).toEqual(body("a"));
+    expect(inner.loads).toBe(loads);
+  },
+);

@@ -24,6 +24,9 @@ export const tables = `
 /** A handle that falls further behind reloads. With large manifests, trim by bytes and age too. */
 const keptRecords = 5_000n;
 
+/** A page of the log must arrive within seconds, also on a slow link. */
+const pageBytes = 128 * 1024;
+
 type HeadRow = { position: number; commitId: string };
 type EntryRow = { key: string; envelope: Uint8Array; revision: Revision };
 type LogRow = HeadRow & { previousCommitId: string } & (EntryRow | { key: string; envelope: null });
@@ -37,10 +40,7 @@ export function createMyBackendDriver(db: DatabaseSync): Driver {
     },
     {
       latest: async () => readHead(db),
-      async readAfter(position) {
-        const page = db.prepare("SELECT * FROM log WHERE position > ? ORDER BY position LIMIT 100");
-        return (page.all(position) as LogRow[]).map(recordOf);
-      },
+      readAfter: async (position) => readAfter(db, position),
     },
   );
 }
@@ -58,6 +58,22 @@ function load(db: DatabaseSync): LoadedStore {
   } finally {
     if (db.isTransaction) db.exec("ROLLBACK");
   }
+}
+
+function readAfter(db: DatabaseSync, position: bigint): LogRecord[] {
+  const page = db.prepare("SELECT * FROM log WHERE position > ? ORDER BY position LIMIT ?");
+  return (page.all(position, pageLength(db, position)) as LogRow[]).map(recordOf);
+}
+
+/** Counts the records that fit a page. A larger one travels alone. */
+function pageLength(db: DatabaseSync, after: bigint): number {
+  const fitting = db.prepare(`SELECT count(*) AS records FROM (
+      SELECT sum(size) OVER (ORDER BY position) AS bytes
+      FROM (SELECT position, coalesce(length(envelope), 0) AS size
+        FROM log WHERE position > ? ORDER BY position LIMIT 100) AS later
+    ) AS sizes WHERE bytes <= ?`);
+  const { records } = fitting.get(after, pageBytes) as { records: number };
+  return Math.max(1, records);
 }
 
 /**

@@ -2,6 +2,7 @@
 
 import { BackendError } from "../../contract/index.ts";
 import type { Clock } from "./clock.ts";
+import { onProgress } from "./progress.ts";
 import { Timeout } from "./timeout.ts";
 import { orReason } from "./unless-aborted.ts";
 
@@ -34,6 +35,9 @@ export async function boundedCall<T>(
   });
   until.addEventListener("abort", end);
   timeout.begin();
+  onProgress(controller.signal, () => {
+    if (timeout.isRunning) timeout.restart();
+  });
   try {
     return await orReason(call(controller.signal), controller.signal);
   } finally {

@@ -7,6 +7,7 @@ import type { FeedEvent, Position } from "../feed-event.ts";
 import type { History } from "./history.ts";
 import type { LogRecord, PolledLog } from "./polled-log.ts";
 import type { Page } from "./poller.ts";
+import type { SlowPages } from "./slow-pages.ts";
 
 const emptyPage: Page = { events: [], more: false };
 
@@ -14,11 +15,13 @@ const emptyPage: Page = { events: [], more: false };
 export class LogReader {
   readonly #log: PolledLog;
   readonly #history: History;
+  readonly #slowPages: SlowPages;
   readonly #signal: AbortSignal;
 
-  constructor(log: PolledLog, history: History, signal: AbortSignal) {
+  constructor(log: PolledLog, history: History, slowPages: SlowPages, signal: AbortSignal) {
     this.#log = log;
     this.#history = history;
+    this.#slowPages = slowPages;
     this.#signal = signal;
   }
 
@@ -44,6 +47,7 @@ export class LogReader {
     const latest = await this.latest();
     this.#history.endedAt(latest, after);
     if (latest <= after) return emptyPage;
+    if (this.#slowPages.isHopeless(after)) return { events: [tooSlowAfter(after)], more: false };
     const records = await this.#recordsAfter(after);
     if (records.length === 0) return { events: [missingAfter(after)], more: false };
     return this.#pageOf(records, after, latest);
@@ -61,7 +65,9 @@ export class LogReader {
 
   async #recordsAfter(after: Position): Promise<readonly LogRecord[]> {
     this.#signal.throwIfAborted();
-    const records = await this.#log.readAfter(after, this.#signal);
+    const records = await this.#slowPages.read(after, this.#signal, () =>
+      this.#log.readAfter(after, this.#signal),
+    );
     const later = records.filter(({ position }) => checkPosition(position, "readAfter") > after);
     let last = after;
     for (const { position } of later) {
@@ -89,6 +95,10 @@ export class LogReader {
 
 function missingAfter(position: Position): FeedEvent {
   return { type: "gap", reason: `the log no longer has the record after position ${position}` };
+}
+
+function tooSlowAfter(position: Position): FeedEvent {
+  return { type: "gap", reason: `the log's page after position ${position} keeps timing out` };
 }
 
 function outOfOrder(position: Position, last: Position): BackendError {

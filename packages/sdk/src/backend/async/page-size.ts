@@ -1,0 +1,48 @@
+/** Sizes the pages of a long read, so that each arrives in time on any link. */
+
+import { type Clock, systemClock } from "./clock.ts";
+
+/** The link's speed is not known yet. At 100 kB/s, this takes 1.3 s even in hexadecimal. */
+const firstBytes = 64 * 1024;
+
+/** Half of the 5 s for which a change stream may be silent by default. */
+const pageMs = 2_500;
+
+/** A link may let a short burst through faster than it carries a long one. */
+const maxGrowth = 4;
+
+/**
+ * Pages start small, and grow as far as they would arrive in 2.5 s at the pace of the last one.
+ * After a failure they start again with a single item, because the size may have been its cause.
+ */
+export class PageSize {
+  readonly #maxBytes: number;
+  readonly #clock: Pick<Clock, "now">;
+  #bytes: number;
+
+  constructor(maxBytes: number, clock: Pick<Clock, "now"> = systemClock) {
+    this.#maxBytes = maxBytes;
+    this.#clock = clock;
+    this.#bytes = Math.min(firstBytes, maxBytes);
+  }
+
+  /** The size of the next page, at least 1. A larger item travels alone. */
+  get bytes(): number {
+    return this.#bytes;
+  }
+
+  /** Reads a page, and learns the size of the next one from it. */
+  async measure<Page>(read: () => Promise<Page>, bytesOf: (page: Page) => number): Promise<Page> {
+    const began = this.#clock.now();
+    try {
+      const page = await read();
+      const growth = Math.min(maxGrowth, pageMs / (this.#clock.now() - began));
+      const affordable = Math.floor(growth * bytesOf(page));
+      this.#bytes = Math.min(Math.max(this.#bytes, affordable), this.#maxBytes);
+      return page;
+    } catch (error) {
+      this.#bytes = 1;
+      throw error;
+    }
+  }
+}
