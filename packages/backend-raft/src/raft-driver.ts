@@ -165,9 +165,9 @@ export class RaftDriver implements Driver {
     return gap(restoredEtcd, true);
   }
 
-  async sync(): Promise<Position> {
+  async sync(signal?: AbortSignal): Promise<Position> {
     const known = this.#known;
-    const position = await this.#head();
+    const position = await this.#head(signal);
     this.#checkHistory({ position, before: position }, known, "none");
     this.#feed.want(position, { brings: "perhaps nothing" });
     return position;
@@ -185,9 +185,11 @@ export class RaftDriver implements Driver {
   }
 
   /** The cluster's current revision, which is at least that of every acknowledged write. */
-  async #head(): Promise<Position> {
+  async #head(signal?: AbortSignal): Promise<Position> {
     const request = { key: this.#layout.pointer, countOnly: true };
-    return revisionIn(await translated(this.#client.retryingCall(rangeCall, request)));
+    return revisionIn(
+      await translated(this.#client.retryingCall(rangeCall, request, 1, { signal })),
+    );
   }
 
   async *#events(

@@ -1,9 +1,11 @@
 /** An etcd watch that tracks its progress and detects a stalled member. */
 
 import { BackendError, type Clock } from "@engenho/sdk";
+import { reportProgress } from "@engenho/sdk/internal";
 import type { EtcdClient } from "./etcd/etcd-client.ts";
 import { endedWatch, etcdError, isStaleToken } from "./etcd/etcd-error.ts";
 import type { WatchResponse } from "./etcd/messages.ts";
+import { SENDING_BYTES } from "./etcd/transfer.ts";
 import type { KeyRange } from "./layout.ts";
 
 /** The interval between liveness checks of a silent stream. */
@@ -15,11 +17,6 @@ const MAX_UNANSWERED = 5;
  * report progress.
  */
 const MAX_UNANSWERED_WHILE_IDLE = 3;
-/**
- * Receiving this many bytes between two checks means that a large response is arriving, not just
- * pings.
- */
-const SENDING_BYTES = 16_384;
 /** The interval between progress requests starts short and doubles up to the maximum. */
 const FIRST_PAUSE_MS = 5;
 const LONGEST_PAUSE_MS = 200;
@@ -179,7 +176,7 @@ export class WatchFeed {
       bytes = this.#client.streamedBytes(endpoint);
       // Do not cancel during a large response: a new watch would receive it from the start and time
       // out again.
-      if (bytes - before >= SENDING_BYTES) return;
+      if (bytes - before >= SENDING_BYTES) return reportProgress(signal);
       if (++unanswered > MAX_UNANSWERED) stream.cancel();
       else if (stream !== this.#stream) return;
       else if (isUnanswerable && unanswered > MAX_UNANSWERED_WHILE_IDLE) {

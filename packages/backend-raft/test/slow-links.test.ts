@@ -2,13 +2,17 @@
 
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
+import { createBackend } from "@engenho/sdk";
 import { etcd, ManualClock, serverForTests, startEtcd } from "@engenho/testbed";
 import { afterAll, describe, expect, onTestFinished, test } from "vitest";
 import { EtcdClient } from "../src/etcd/etcd-client.ts";
 import { rangeCall } from "../src/etcd/messages.ts";
+import { createRaftBackend } from "../src/index.ts";
+import { layoutOf } from "../src/layout.ts";
+import { RaftDriver } from "../src/raft-driver.ts";
 import { WatchFeed } from "../src/watch-feed.ts";
 import { silentMs } from "./by-clock.ts";
-import { gateway, patientMs } from "./support.ts";
+import { configMap, gateway, patientMs } from "./support.ts";
 
 const server = await serverForTests(etcd);
 const cluster = server && (await startEtcd({ server }));
@@ -21,8 +25,8 @@ function putLarge(name: string): Promise<unknown> {
   return gateway(member.origin, "kv/put", { key: btoa(name), value: btoa("x".repeat(size)) });
 }
 
-/** A watch of one key, over a connection that the test can pause in either direction. */
-async function watchOverLink(name: string) {
+/** A client on a test clock, with a connection that the test can pause in either direction. */
+async function clientOverLink() {
   const link = Promise.withResolvers<{ near: Socket; far: Socket }>();
   const proxy = createServer({ noDelay: true }, (near) => {
     const far = connect({ port: Number(member.port), host: member.hostname, noDelay: true });
@@ -34,16 +38,38 @@ async function watchOverLink(name: string) {
   const endpoint = `http://127.0.0.1:${(proxy.address() as AddressInfo).port}`;
   const clock = new ManualClock();
   const client = new EtcdClient({ endpoints: [endpoint], timeoutMs: patientMs, clock });
-  const key = Buffer.from(name);
-  const { header } = await client.retryingCall(rangeCall, { key });
+  const { header } = await client.retryingCall(rangeCall, { key: Buffer.from("none") });
   const { near, far } = await link.promise;
-  const ending = new AbortController();
   onTestFinished(async () => {
-    ending.abort();
     await client.close();
     for (const socket of [near, far]) socket.destroy();
     await once(proxy.close(), "close");
   });
+  return { near, far, clock, client, endpoint, header };
+}
+
+/** A client whose clock moves only as bytes reach it, at 100 kB a second. */
+async function clientOverSlowLink(): Promise<{ clock: ManualClock; client: EtcdClient }> {
+  const { near, far, clock, client } = await clientOverLink();
+  async function carry(): Promise<void> {
+    for await (const chunk of far.unpipe() as AsyncIterable<Buffer>) {
+      for (let start = 0; start < chunk.length; start += 2_000) {
+        const part = chunk.subarray(start, start + 2_000);
+        await clock.move(part.length / 100);
+        near.write(part);
+      }
+    }
+  }
+  carry().catch(() => {}); // It ends when the test destroys the sockets.
+  return { clock, client };
+}
+
+/** A watch of one key. */
+async function watchOverLink(name: string) {
+  const { near, far, clock, client, endpoint, header } = await clientOverLink();
+  const ending = new AbortController();
+  onTestFinished(() => ending.abort());
+  const key = Buffer.from(name);
   const range = { key, rangeEnd: Buffer.from(`${name}\0`) };
   const feed = new WatchFeed(client);
   const { responses } = await feed.follow(range, header?.revision ?? 0n, ending.signal);
@@ -98,4 +124,22 @@ describe.skipIf(cluster === undefined)("a change of a megabyte", () => {
     await expect.poll(isWatching).toBe(false);
     expect(await received).toBeUndefined();
   });
+});
+
+test.skipIf(cluster === undefined)("a store opens and catches up at 100 kB a second", async () => {
+  const options = { endpoints: [member.origin], prefix: "slow", timeoutMs: patientMs };
+  await using writer = await createRaftBackend(options);
+  // Each takes longer than every time limit.
+  const large = "x".repeat(1_400_000);
+  await writer.apply("json", configMap("loaded", large));
+  const { clock, client } = await clientOverSlowLink();
+  const driver = new RaftDriver(client, layoutOf("slow"));
+  await using store = await createBackend(driver, { name: "test", clock });
+  await writer.apply("json", configMap("followed", large));
+  expect((await store.list("ConfigMap", undefined, "native")).items).toHaveLength(2);
+  // That read's request for the head has waited behind the event. This one's overtakes it.
+  const { revision } = await writer.apply("json", configMap("awaited", large));
+  driver.sync = async () => BigInt(revision);
+  expect((await store.list("ConfigMap", undefined, "native")).items).toHaveLength(3);
+  expect(store.diagnostics().lastError).toBeNull();
 });

@@ -9,6 +9,7 @@ import { channel } from "node:diagnostics_channel";
 import type { Socket } from "node:net";
 import { BackendError } from "@engenho/sdk";
 import type { ChannelCredentials } from "@grpc/grpc-js";
+import { destroyWhenSilent } from "./silent-socket.ts";
 
 /** The diagnostics channel on which Node publishes every new client socket. */
 const clientSockets = channel("net.client.socket");
@@ -111,6 +112,7 @@ export class Connections {
 
   #add(socket: Socket, target: string): void {
     this.#sockets.set(socket, target);
+    destroyWhenSilent(socket);
     socket.once("close", () => this.#sockets.delete(socket));
     if (this.#isClosed) socket.destroy();
   }

@@ -8,6 +8,8 @@ export interface Deadline {
   readonly forGrpc: number;
   /** Releases the timer. Call it when the operation ends, in time or not. */
   readonly clear: () => void;
+  /** Call it when the headers of the response arrive. */
+  readonly responseBegan?: () => void;
 }
 
 /**

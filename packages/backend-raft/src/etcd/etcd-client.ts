@@ -29,6 +29,7 @@ import {
   type WatchResponse,
 } from "./messages.ts";
 import { TlsCredentials } from "./tls-credentials.ts";
+import type { Transfer } from "./transfer.ts";
 import {
   asBuffer,
   type CallContext,
@@ -49,6 +50,14 @@ export interface EtcdClientOptions {
   readonly timeoutMs: number;
   /** The clock for all timeouts, which tests replace. Default: real time. */
   readonly clock?: Clock;
+}
+
+/** A read that may outlast the time limits, for as long as its connection receives data. */
+type PatientRead = Pick<Transfer, "signal">;
+
+interface AttemptOptions {
+  readonly isAtMostOnce?: boolean;
+  readonly patient?: PatientRead | undefined;
 }
 
 /** The time limit for one attempt on one member, after which the next member is tried. */
@@ -73,7 +82,7 @@ const FRAMING_BYTES = 64;
 const channelOptions = {
   "grpc.max_receive_message_length": -1,
   // With HTTP/2's default 64 KiB window, a 1 MiB body needs about 30 round trips, which can exceed
-  // ATTEMPT_MS. A window much larger than etcd's largest value would delay ping replies behind
+  // ATTEMPT_MS. A window much larger than etcd's largest value would delay other replies behind
   // queued data.
   "grpc-node.flow_control_window": 2 * 2 ** 20,
   // Ignore HTTP_PROXY and similar variables: they are meant for web traffic, and a member may be on
@@ -90,7 +99,8 @@ const channelOptions = {
   "grpc.max_reconnect_backoff_ms": 1_000,
   // Stay above etcd's `--grpc-keepalive-min-time` of 5 s.
   "grpc.keepalive_time_ms": 10_000,
-  "grpc.keepalive_timeout_ms": 3_000,
+  // In effect no limit: `destroyWhenSilent` decides when a connection is dead.
+  "grpc.keepalive_timeout_ms": 3_600_000,
 };
 
 /**
@@ -158,6 +168,7 @@ export class EtcdClient {
     call: Call<Request, Response>,
     request: Draft<Request>,
     share = 1,
+    patient?: PatientRead,
   ): Promise<Response> {
     let refusal: unknown;
     const mayTryAgain = (error: unknown): boolean => {
@@ -167,7 +178,9 @@ export class EtcdClient {
     };
     try {
       return await this.#retry(share, mayTryAgain, (deadline) =>
-        this.#attempt(call, request, Math.min(deadline, this.clock.now() + ATTEMPT_MS)),
+        this.#attempt(call, request, Math.min(deadline, this.clock.now() + ATTEMPT_MS), {
+          patient,
+        }),
       );
     } catch (error) {
       throw isTransient(error) ? (refusal ?? error) : error;
@@ -273,7 +286,7 @@ export class EtcdClient {
     call: Call<Request, Response>,
     request: Draft<Request>,
     deadline: number,
-    { isAtMostOnce = false }: { readonly isAtMostOnce?: boolean } = {},
+    { isAtMostOnce = false, patient }: AttemptOptions = {},
   ): Promise<Response> {
     const { endpoint } = this;
     try {
@@ -285,7 +298,8 @@ export class EtcdClient {
         const soon = Math.min(deadline, this.clock.now() + ATTEMPT_MS);
         await connected(this.#channel(endpoint), this.clock, soon);
       }
-      return await this.#send(endpoint, call, request, { metadata, deadline });
+      const transfer = patient && this.#transferFrom(endpoint, patient);
+      return await this.#send(endpoint, call, request, { metadata, deadline, transfer });
     } catch (error) {
       if (isServiceError(error) && isStaleToken(error.details)) this.forgetToken();
       else if (isTransient(error)) this.failOver(endpoint);
@@ -315,6 +329,11 @@ export class EtcdClient {
     } finally {
       this.#calls.delete(sent);
     }
+  }
+
+  #transferFrom(endpoint: string, { signal }: PatientRead): Transfer {
+    const { connections, target } = this.#route(endpoint);
+    return { receivedBytes: () => connections.bytesFrom(target), signal };
   }
 
   async #metadata(deadline: number): Promise<Metadata> {

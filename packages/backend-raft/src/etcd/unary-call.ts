@@ -14,6 +14,7 @@ import type { Clock } from "@engenho/sdk";
 import type { Draft } from "@engenho/sdk/internal";
 import { deadlineAt } from "./deadline.ts";
 import type { Call } from "./messages.ts";
+import { deadlineOfTransfer, type Transfer } from "./transfer.ts";
 
 /** The metadata and deadline of a call. */
 export interface CallContext {
@@ -21,6 +22,8 @@ export interface CallContext {
   readonly clock: Clock;
   /** A time on `clock`. */
   readonly deadline: number;
+  /** With it, the deadline waits for a slow link. */
+  readonly transfer?: Transfer | undefined;
   /** Called with the size of the response once it is complete. */
   readonly onResponse?: (bytes: number) => void;
 }
@@ -42,20 +45,24 @@ export function startCall<Request, Response>(
   channel: ChannelInterface,
   { path, request: type, response }: Call<Request, Response>,
   request: Draft<Request>,
-  { metadata, clock, deadline, onResponse }: CallContext,
+  { metadata, clock, deadline, transfer, onResponse }: CallContext,
 ): UnaryCall<Response> {
   const message = asBuffer(type.encode(request));
-  const limit = deadlineAt(clock, deadline, () => {
+  const passed = (): void => {
     const isConnected = channel.getConnectivityState(false) === connectivityState.READY;
     const why = isConnected ? "" : ", waiting for a connection";
     call.cancelWithStatus(status.DEADLINE_EXCEEDED, `Deadline exceeded by the clock${why}`);
-  });
+  };
+  const limit =
+    transfer === undefined
+      ? deadlineAt(clock, deadline, passed)
+      : deadlineOfTransfer(clock, deadline, passed, transfer);
   const call = channel.createCall(path, limit.forGrpc, null, null, null);
   const answer = new Promise<Response>((resolve, reject) => {
     let found: Response | undefined;
     let failure: Error | undefined;
     call.start(metadata, {
-      onReceiveMetadata() {},
+      onReceiveMetadata: () => limit.responseBegan?.(),
       onReceiveMessage(encoded: Buffer) {
         onResponse?.(encoded.length);
         try {
