@@ -15,6 +15,7 @@ import {
   type StoredEntry,
   type Written,
 } from "@engenho/sdk";
+import { reportProgress } from "@engenho/sdk/internal";
 import { poolSize } from "./api/connection-pool.ts";
 import { EventSource } from "./api/event-streams.ts";
 import type { JobEvent } from "./api/subscription.ts";
@@ -162,7 +163,7 @@ export class NomadDriver implements Driver {
     const { jobs, index } = await this.#listSince(seenIndex, signal);
     for (const job of jobs) this.#expectEvent(job, job.JobModifyIndex);
     if (index < seenIndex) this.#reportGap(clusterRestored);
-    else await this.#untilSeen(index, () => this.#known.hasCaughtUp(jobs, index));
+    else await this.#untilSeen(index, () => this.#known.hasCaughtUp(jobs, index), signal);
     this.#index = Math.max(this.#index, index);
     return this.#position;
   }
@@ -349,13 +350,14 @@ export class NomadDriver implements Driver {
    * Waits until readers have seen the change at this index. If its event does not arrive, the store
    * is reloaded.
    */
-  async #untilSeen(index: number, isSeen: () => boolean): Promise<void> {
+  async #untilSeen(index: number, isSeen: () => boolean, signal?: AbortSignal): Promise<void> {
     const { timeoutMs } = this.#options;
     // A handle that is still working through earlier events has missed nothing, and a reload would
     // only add load.
     let indexBefore: number;
     do {
       indexBefore = this.#index;
+      reportProgress(signal);
       if (await this.#known.until(isSeen, eventTimeoutMs)) return;
     } while (this.#index > indexBefore && this.#index < index);
     this.#reportGap(missedEvents);

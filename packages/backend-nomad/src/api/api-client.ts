@@ -12,7 +12,7 @@ import { request as httpsRequest } from "node:https";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { ConnectionOptions } from "node:tls";
 import { BackendError } from "@engenho/sdk";
-import { clientTlsOptions, withoutUndefined } from "@engenho/sdk/internal";
+import { clientTlsOptions, reportProgress, withoutUndefined } from "@engenho/sdk/internal";
 import type { NomadBackendOptions } from "../nomad-options.ts";
 import { apiError, type ApiResponse, parseResponse } from "./api-error.ts";
 import { leasePool, type PoolLease, poolSize } from "./connection-pool.ts";
@@ -213,7 +213,11 @@ export class ApiClient {
       // The signal is needed here too: a destroyed request that still waits for a connection emits
       // nothing.
       const [response] = (await once(request, "response", { signal })) as [IncomingMessage];
-      return await readResponse(response);
+      // The limit is on silence from here on. On a slow link, a retry would be just as late.
+      return await readResponse(response, () => {
+        timer.refresh();
+        reportProgress(apiRequest.signal);
+      });
     } catch (error) {
       request.destroy();
       if (signal.aborted) throw this.#connectionError(signal.reason, outcome);
@@ -269,9 +273,12 @@ function digestOf(settings: readonly unknown[]): string {
   return createHash("sha256").update(JSON.stringify(settings)).digest("hex");
 }
 
-async function readResponse(response: IncomingMessage): Promise<ApiResponse> {
+async function readResponse(response: IncomingMessage, onData?: () => void): Promise<ApiResponse> {
   const chunks: Buffer[] = [];
-  for await (const chunk of response) chunks.push(chunk as Buffer);
+  for await (const chunk of response) {
+    chunks.push(chunk as Buffer);
+    onData?.();
+  }
   return {
     status: response.statusCode ?? 0,
     text: Buffer.concat(chunks).toString(),

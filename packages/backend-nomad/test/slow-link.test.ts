@@ -1,0 +1,33 @@
+/** A response that takes longer than the time limit, on fake timers. */
+
+import { once } from "node:events";
+import { createServer, type ServerResponse } from "node:http";
+import { settled } from "@engenho/testbed";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { ApiClient } from "../src/api/api-client.ts";
+import { listen } from "./proxy.ts";
+
+const timeoutMs = 10_000;
+
+test.for([
+  { pauseMs: 0, result: { text: "x".repeat(100) } },
+  { pauseMs: timeoutMs, result: { code: "timeout" } },
+])("the time limit counts only silence, here of $pauseMs ms", async ({ pauseMs, result }) => {
+  const server = createServer();
+  const client = new ApiClient({ address: `http://${await listen(server)}` }, timeoutMs);
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+  onTestFinished(() => {
+    vi.useRealTimers();
+    client.close();
+  });
+  const sent = client.send({ path: "jobs" }).catch((error: unknown) => error);
+  const [, response] = (await once(server, "request")) as [unknown, ServerResponse];
+  for (let part = 0; part < 100; part++) {
+    response.write("x");
+    await settled();
+    vi.advanceTimersByTime(timeoutMs / 50);
+  }
+  vi.advanceTimersByTime(pauseMs);
+  response.end();
+  expect(await sent).toMatchObject(result);
+});
