@@ -36,6 +36,7 @@ interface OrderedList {
 interface ListRequest {
   readonly signal: AbortSignal | undefined;
   readonly metadataOnly?: boolean;
+  readonly versionOnly?: boolean;
   /** Whether a caller needs this very kind, and so waits the full time limit for it. */
   readonly isNeeded?: boolean;
 }
@@ -85,7 +86,7 @@ export class Source {
   readonly #objects = new Map<string, KnownObject>();
   #run: Run | undefined;
   #watchRequest: AbortController | undefined;
-  /** A waiting caller treats the watch as dead from this time on. Every event moves it. */
+  /** A waiting caller treats the watch as dead from this time on. Any data moves it. */
   #stalledAt = 0;
   #hasSeenBookmark = false;
 
@@ -194,7 +195,7 @@ export class Source {
    * would then stay silent.
    */
   async isAheadOfServer(signal: AbortSignal): Promise<boolean> {
-    const list = await this.#list({ signal, metadataOnly: true });
+    const list = await this.#list({ signal, metadataOnly: true, versionOnly: true });
     return list !== undefined && list.version > 0n && list.version < this.version;
   }
 
@@ -260,9 +261,11 @@ export class Source {
     // gets more time.
     const sendsBookmarks = this.#hasSeenBookmark || !mayBeCustom(this.kind.group);
     const idle = setTimeout(this.#onStall, sendsBookmarks ? idleWatchMs : 4 * idleWatchMs).unref();
-    const onLine = (line: string): void => {
+    const onData = (): void => {
       idle.refresh();
       this.#stalledAt = performance.now() + this.#stallMs;
+    };
+    const onLine = (line: string): void => {
       const { type, object } = parseExactly(line) as { type: string; object: KubeObject };
       if (type === "ERROR") return this.#onRefusal(Number(object["code"]), JSON.stringify(object));
       const version = parseVersion(object.metadata.resourceVersion);
@@ -274,7 +277,7 @@ export class Source {
     const query = `watch=1&allowWatchBookmarks=true&resourceVersion=${this.version}`;
     const path = `${this.#path(this.namespace)}?labelSelector=${this.#selector()}&${query}`;
     try {
-      const { status, text } = await client.send({ path, signal, onLine });
+      const { status, text } = await client.send({ path, signal, onData, onLine });
       if (status !== 200) this.#onRefusal(status, text);
       else if (performance.now() - began < shortestWatchMs && !signal.aborted)
         this.#onRefusal(503, "the watch ended as soon as it was opened");
@@ -318,7 +321,7 @@ export class Source {
 
   #listIn(namespace: string | undefined, request: ListRequest): ReturnType<typeof listObjects> {
     const { client, timeoutMs } = this.#parts;
-    const { signal, metadataOnly = false, isNeeded = false } = request;
+    const { signal, metadataOnly = false, versionOnly = false, isNeeded = false } = request;
     // A broken kind must fail early enough that the call which is listing all kinds can still
     // succeed.
     const isBrief = mayBeCustom(this.kind.group) && !isNeeded;
@@ -326,6 +329,7 @@ export class Source {
       path: this.#path(namespace),
       query: `labelSelector=${this.#selector()}`,
       metadataOnly,
+      versionOnly,
       signal,
       ...(isBrief && { timeoutMs: timeoutMs / 2, retryMs: briefRetryMs }),
     });

@@ -1,15 +1,16 @@
 /** Uses a scripted server for responses that a real one cannot be made to send. */
 
 import { X509Certificate } from "node:crypto";
-import { once } from "node:events";
+import { EventEmitter, once } from "node:events";
 import { createSecureServer, type Http2ServerRequest, type Http2ServerResponse } from "node:http2";
 import { createServer as createHttp1Server } from "node:https";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 import type { TLSSocket } from "node:tls";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import type { Access } from "../src/access/access.ts";
 import { ApiClient } from "../src/api/api-client.ts";
 import { apiError } from "../src/api/api-error.ts";
+import { listObjects } from "../src/api/list-objects.ts";
 import { certificate } from "./certificate.ts";
 import { createKubeBackend } from "../src/index.ts";
 import { failureOf } from "./support.ts";
@@ -150,4 +151,83 @@ test.for([
   const reason = `the kube-apiserver says: ${message}`;
   for (const text of [message, JSON.stringify({ message })])
     expect(apiError(status, text, "unknown")).toMatchObject({ code, outcome, reason });
+});
+
+/** Starts one request that gets no response, and one whose body arrives for two time limits. */
+async function besideSlowBody({ answersPings }: { readonly answersPings: boolean }) {
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "setInterval", "clearInterval"] });
+  onTestFinished(() => void vi.useRealTimers());
+  const events = new EventEmitter();
+  const client = await clientOf(({ url }, response) => events.emit(url, response));
+  const slow = client.send({ path: "/slow", onData: () => events.emit("data") });
+  const [body] = (await once(events, "/slow")) as [Http2ServerResponse];
+  const other = client.send({ path: "/other" }).catch((error: unknown) => error);
+  const [otherBody] = (await once(events, "/other")) as [Http2ServerResponse];
+
+  // Clients and servers share this method.
+  const sessions = Object.getPrototypeOf(Object.getPrototypeOf(body.stream.session)) as {
+    ping(onAnswer: () => void): boolean;
+  };
+  const ping = vi.spyOn(sessions, "ping").mockImplementation((onAnswer) => {
+    if (answersPings) setTimeout(onAnswer, 1);
+    return true;
+  });
+  onTestFinished(() => ping.mockRestore());
+  for (let part = 0; part < 24; part++) {
+    body.write("x");
+    await Promise.race([once(events, "data"), slow]);
+    vi.advanceTimersByTime(5_000);
+  }
+  return { slow, body, other, otherBody };
+}
+
+test.for([
+  { read: "that waits behind it succeeds", answersPings: false, result: { status: 200 } },
+  { read: "that hangs beside it times out", answersPings: true, result: { code: "timeout" } },
+])("a slow body has no time limit, and a read $read", async ({ answersPings, result }) => {
+  const { slow, body, other, otherBody } = await besideSlowBody({ answersPings });
+  for (const each of [body, otherBody]) each.end();
+  expect([await slow, await other]).toMatchObject([{ text: "x".repeat(24) }, result]);
+});
+
+test.for([
+  { answersPings: true, silentMs: 60_000, code: "timeout" },
+  { answersPings: false, silentMs: 15_000, code: "unavailable" },
+])("a slow body that stops fails with $code", async ({ answersPings, silentMs, code }) => {
+  const { slow } = await besideSlowBody({ answersPings });
+  vi.advanceTimersByTime(silentMs);
+  expect((await failureOf(slow)).code).toBe(code);
+});
+
+test.for([
+  { fitting: 10, limits: [500, 63, 8], result: { version: "7" } },
+  { fitting: 0, limits: [500, 63, 8, 1], result: { code: "unavailable" } },
+])(
+  "a list shrinks its page if the server cuts off more than $fitting items",
+  async ({ fitting, limits, result }) => {
+    const asked: number[] = [];
+    const client = await clientOf(({ url }, response) => {
+      const limit = Number(/limit=(\d+)/.exec(url)?.[1]);
+      asked.push(limit);
+      if (limit <= fitting) response.end('{"metadata":{"resourceVersion":"7"}}');
+      // The ping makes the client read the first part before the reset.
+      else
+        response.write("{", () =>
+          response.stream.session?.ping(() => response.destroy(new Error("too slow"))),
+        );
+    });
+    const list = listObjects(client, { path: "/", metadataOnly: false });
+    expect(await list.catch((error: unknown) => error)).toMatchObject(result);
+    expect(asked).toEqual(limits);
+  },
+);
+
+test("a list for the version alone reads one item", async () => {
+  const asked: string[] = [];
+  const client = await clientOf(({ url }, response) => {
+    const next = asked.push(url) === 1 ? "more" : "";
+    response.end(JSON.stringify({ metadata: { resourceVersion: "7", continue: next } }));
+  });
+  const list = await listObjects(client, { path: "/", metadataOnly: true, versionOnly: true });
+  expect([list, asked]).toMatchObject([{ version: "7" }, ["/?limit=1&continue="]]);
 });

@@ -3,7 +3,9 @@
 import { type ClientHttp2Stream, constants, type IncomingHttpHeaders } from "node:http2";
 import { setTimeout as sleep } from "node:timers/promises";
 import { BackendError } from "@engenho/sdk";
+import { reportProgress } from "@engenho/sdk/internal";
 import type { Access } from "../access/access.ts";
+import { backlogCheck } from "./backlog.ts";
 import { Connections } from "./connections.ts";
 
 export interface ApiRequest {
@@ -23,6 +25,8 @@ export interface ApiRequest {
    * request ends.
    */
   readonly onLine?: (line: string) => void;
+  /** Called for each part of the response's body. */
+  readonly onData?: () => void;
 }
 
 export interface ApiResponse {
@@ -30,6 +34,9 @@ export interface ApiResponse {
   readonly headers: IncomingHttpHeaders;
   readonly text: string;
 }
+
+/** How often a read checks whether its response is on its way. */
+const transferCheckMs = 1_000;
 
 /** A client for one server and one user. */
 export class ApiClient {
@@ -107,6 +114,7 @@ export class ApiClient {
     let hasFailed = false;
     const fail = (error: unknown): void => {
       hasFailed = true;
+      endTimeLimit();
       reject(error);
       stream.removeAllListeners("data");
       // Closing a stream whose connection is gone would throw.
@@ -119,15 +127,30 @@ export class ApiClient {
       fail(new BackendError("timeout", reason, { outcome }));
     };
     const timer = setTimeout(onTimeout, Math.max(deadline - performance.now(), 0));
+    const hasBacklog = backlogCheck(stream.session);
+    let receivedLength = 0;
+    // On a slow link, a retry would be just as late, and would wait behind this response too.
+    const extendIfOnItsWay = (): void => {
+      if (response.text.length === receivedLength && !hasBacklog()) return;
+      receivedLength = response.text.length;
+      timer.refresh();
+      reportProgress(signal);
+    };
+    const checks = method === "GET" ? setInterval(extendIfOnItsWay, transferCheckMs) : undefined;
+    const endTimeLimit = (): void => {
+      clearTimeout(timer);
+      clearInterval(checks);
+    };
     const onAbort = (): void => fail(signal?.reason);
     signal?.addEventListener("abort", onAbort);
     stream.on("response", (headers) => {
       response.status = headers[":status"] ?? 0;
       response.headers = headers;
-      if (onLine !== undefined && response.status === 200) clearTimeout(timer);
+      if (onLine !== undefined && response.status === 200) endTimeLimit();
     });
     stream.setEncoding("utf8").on("data", (chunk: string) => {
       response.text += chunk;
+      request.onData?.();
       if (onLine === undefined || response.status !== 200 || !chunk.includes("\n")) return;
       const lines = response.text.split("\n");
       response.text = lines.pop() ?? "";
@@ -144,7 +167,7 @@ export class ApiClient {
     // The close event reports errors.
     stream.on("error", () => {});
     stream.on("close", () => {
-      clearTimeout(timer);
+      endTimeLimit();
       signal?.removeEventListener("abort", onAbort);
       const { rstCode, readableEnded, errored: cause } = stream;
       if (response.status !== 0 && !rstCode && readableEnded) return;

@@ -10,7 +10,7 @@ import { BackendError } from "@engenho/sdk";
 import { clientTlsOptions } from "@engenho/sdk/internal";
 import { type Access, endpointOf } from "../access/access.ts";
 
-/** A connection that does not answer a ping within this time is dead. */
+/** A connection that receives nothing within this time after a ping is dead. */
 const pingMs = 7_500;
 
 /**
@@ -158,9 +158,13 @@ function startPinging(session: http2.ClientHttp2Session, socket: TLSSocket): Nod
   const onAnswer = (): void => {
     isUnanswered = false;
   };
+  let { bytesRead } = socket;
   return setInterval(() => {
+    // On a slow link, the answer can wait behind megabytes of data.
+    const isSilent = socket.bytesRead === bytesRead;
+    ({ bytesRead } = socket);
     if (session.destroyed) socket.destroy();
-    else if (isUnanswered) session.destroy(new Error("it did not answer a ping"));
-    else isUnanswered = session.ping(onAnswer);
+    else if (!isUnanswered) isUnanswered = session.ping(onAnswer);
+    else if (isSilent) session.destroy(new Error("it did not answer a ping"));
   }, pingMs).unref();
 }

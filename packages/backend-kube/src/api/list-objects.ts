@@ -2,7 +2,7 @@
 
 import { BackendError } from "@engenho/sdk";
 import type { KubeObject } from "../objects/kube-object.ts";
-import type { ApiClient, ApiRequest } from "./api-client.ts";
+import type { ApiClient, ApiRequest, ApiResponse } from "./api-client.ts";
 import { apiError } from "./api-error.ts";
 import { parseExactly } from "./parse-exactly.ts";
 import { mayBeCustom } from "./served-kinds.ts";
@@ -23,12 +23,17 @@ export interface ListRefusal {
 interface ListRequest extends Pick<ApiRequest, "path" | "signal" | "timeoutMs" | "retryMs"> {
   readonly query?: string;
   readonly metadataOnly: boolean;
+  /** If true, the list stops after its first item. */
+  readonly versionOnly?: boolean;
 }
 
 interface Page {
   readonly metadata?: { readonly resourceVersion?: string; readonly continue?: string };
   readonly items?: readonly KubeObject[] | null;
 }
+
+const pageItems = 500;
+const shrinkFactor = 8;
 
 /** Plain JSON is the fallback for aggregated servers that cannot return metadata alone. */
 const metadataHeaders = {
@@ -38,16 +43,21 @@ const metadataHeaders = {
 /** @throws BackendError if the server cannot be reached at all. */
 export async function listObjects(
   client: ApiClient,
-  { path, query, metadataOnly, ...limits }: ListRequest,
+  { path, query, metadataOnly, versionOnly = false, ...limits }: ListRequest,
 ): Promise<ObjectList | ListRefusal> {
   const headers = metadataOnly ? metadataHeaders : {};
-  const firstPage = `${path}?${query === undefined ? "" : `${query}&`}limit=500`;
+  const selection = `${path}?${query === undefined ? "" : `${query}&`}`;
   const items: KubeObject[] = [];
   let next = "";
+  let limit = versionOnly ? 1 : pageItems;
   try {
     for (;;) {
-      const pagePath = `${firstPage}&continue=${encodeURIComponent(next)}`;
-      const response = await client.send({ ...limits, path: pagePath, headers });
+      const pagePath = `${selection}limit=${limit}&continue=${encodeURIComponent(next)}`;
+      const response = await readPage(client, { ...limits, path: pagePath, headers }, limit);
+      if (response === "cut off") {
+        limit = Math.ceil(limit / shrinkFactor);
+        continue;
+      }
       const { status, text } = response;
       if (status >= 300 && status !== 404) return { status, error: apiError(status, text, "none") };
       if (status === 404) return { items, version: "0" };
@@ -56,10 +66,25 @@ export async function listObjects(
         return { status: 502, error: apiError(502, "the response is not a list", "none") };
       for (const item of page.items ?? []) items.push(item);
       next = page.metadata?.continue ?? "";
-      if (next === "") return { items, version: page.metadata?.resourceVersion };
+      if (next === "" || versionOnly) return { items, version: page.metadata?.resourceVersion };
     }
   } catch (error) {
     if (BackendError.is(error, "timeout")) return { status: 504, error };
+    throw error;
+  }
+}
+
+/** The server resets a response that takes over a minute, so a slow link needs smaller pages. */
+async function readPage(
+  client: ApiClient,
+  request: ApiRequest,
+  limit: number,
+): Promise<ApiResponse | "cut off"> {
+  let hasBegun = false;
+  try {
+    return await client.send({ ...request, onData: () => (hasBegun = true) });
+  } catch (error) {
+    if (hasBegun && limit > 1 && BackendError.is(error, "unavailable")) return "cut off";
     throw error;
   }
 }
