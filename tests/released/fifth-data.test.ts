@@ -69,7 +69,7 @@ describe.each([
     await (await open(root)).close();
     rmSync(join(root, "side"), { recursive: true });
     renameSync(join(root, "backup"), join(root, "side"));
-    await expect(open(root)).rejects.toThrow("is an old copy");
+    await expect(open(root)).rejects.toThrow("has gone back in time");
   });
 });
 

@@ -12,6 +12,6 @@ export {
   type Survey,
   withCopies,
 } from "./mix/misplaced.ts";
-export { checkMoves, moveMisplaced, unreadableError } from "./mix/move.ts";
+export { checkMoves, copyMisplaced, moveMisplaced, unreadableError } from "./mix/move.ts";
 export { contentOf, readKind } from "./mix/part-content.ts";
 export { RecordSlot, withoutRecord } from "./mix/record-slot.ts";

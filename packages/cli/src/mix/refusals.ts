@@ -7,7 +7,7 @@ import type { Parts } from "./parts.ts";
 import type { Match, Member } from "./rules/compare.ts";
 import type { Decision } from "./rules/decide.ts";
 import { hasKey } from "./rules/layout.ts";
-import { argumentFor, findProblems, type Problem } from "./rules/problems.ts";
+import { argumentFor, findProblems, isLost, type Problem } from "./rules/problems.ts";
 
 const maxListed = 10;
 
@@ -69,6 +69,9 @@ function refusalOf(
     clauses.push(`${command} replaces all parts with a snapshot`);
   }
   const actions = problems.flatMap((one) => preparationFor(one) ?? []);
+  // A paused mover may still delete a resource whose copy has been lost or moved back.
+  if (isLoss && decision.isShared && decision.layout?.unfinished === "move")
+    actions.unshift("end every other command on this mix");
   const accepted = problems.flatMap((one) => argumentFor(one) ?? []);
   if (accepted.length > 0) actions.push(`run ${forgetCommand(parts, accepted)}, which`);
   if (actions.length > 0) clauses.push(`to go on anyway, ${actions.join(", then ")}`);
@@ -100,6 +103,8 @@ export function lossOf(problem: Problem, { sparesOriginals }: Decision): string 
     case "old":
     case "copy": {
       const { match } = problem;
+      if (hasGoneBack(match))
+        return `gives up what ${match.part.address} has lost, even resources that were moved there`;
       const scope = sparesOriginals ? " for this file's directories, without writing to it" : "";
       const original = match.original ? ` and makes ${originalOf(match)} an old copy${scope}` : "";
       return `gives up every change since the copy ${match.store?.address} was made${original}`;
@@ -142,7 +147,7 @@ function describe(parts: Parts, decision: Decision, problem: Problem): string | 
       return `${store.address} and ${part?.address} are one store, or copies of one: name only ${part?.address}`;
     }
     case "former":
-      return `the mix has gone on without ${problem.member.store.address}, so its resources are out of date or another store's: remove it from the file, or use an empty store`;
+      return describeFormer(decision, problem.member);
     case "unknown":
       return `${problem.member.store.address} has resources of other routes and is not known as a part, so it may be another store: use an empty one`;
     case "stale":
@@ -164,14 +169,34 @@ function describe(parts: Parts, decision: Decision, problem: Problem): string | 
   return undefined;
 }
 
+export function describeGoingBack(address: string): string {
+  return `the part ${address} has gone back in time, as after a failover or a restore from a backup`;
+}
+
+/** Whether an old copy is at the part's own address, so that the file is not at fault. */
+function hasGoneBack({ store, part, isCopy }: Match): boolean {
+  return !isCopy && store?.address === part.address;
+}
+
+/** A failover can undo a move in both stores, so that the resources are back in the retired one. */
+function describeFormer({ matches }: Decision, { store }: Member): string {
+  const lost = matches.filter(isLost).map(({ part }) => part.address);
+  return lost.length > 0 && !store.isEmpty
+    ? `${store.address} has left the mix, but may have the only copy of what is lost in ${lost.join(", ")}: keep it in the file for now`
+    : `the mix has gone on without ${store.address}, so its resources may be out of date or another store's: save those that you need and remove it from the file, or use an empty store`;
+}
+
 /** If a whole mix has been copied, the mistake may be in the other stores' addresses. */
 function describeOld({ matches }: Decision, match: Match): string {
   const { store, part, isCopy } = match;
+  const effect = "so it may lack resources or have deleted ones";
+  if (hasGoneBack(match))
+    return `${describeGoingBack(part.address)}, ${effect}: bring back its latest data`;
   const problem = `${store?.address} is an old copy of the part ${isCopy ? originalOf(match) : part.address}`;
   const sound = matches.flatMap((one) => (one.fault ? [] : (one.store?.address ?? [])));
   return isCopy && sound.length > 0
     ? `${problem}, which is the one that belongs with ${sound.join(", ")}: correct whichever address is wrong`
-    : `${problem}, so it may lack resources or have deleted ones: use the current one`;
+    : `${problem}, ${effect}: use the current one`;
 }
 
 function describeMissing(parts: Parts, { part, store }: Match): string {

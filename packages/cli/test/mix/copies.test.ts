@@ -70,7 +70,7 @@ test("a part's snapshot from before a move makes it an old copy", async () => {
     "restore it to a new directory",
   );
   await engenho("restore", site.path("secrets"), site.path("saved"), "--replace");
-  expect(await site.refusal()).toContain("./secrets is an old copy");
+  expect(await site.refusal()).toContain("./secrets has gone back in time");
 });
 
 test("a mirror that is copied again after a move can take the part's place", async () => {

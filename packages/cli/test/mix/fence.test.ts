@@ -193,7 +193,7 @@ test("a replaced restore that writes late leaves the mix refused", async () => {
   const slow = await runUntil(restore(2), ({ kind }) => kind === "Secret");
   expect(await run(restore(3))).toMatchObject(succeeded);
   expect(await slow.resume()).toEqual(failed("taken over this restore"));
-  expect(await run(["serve", first])).toEqual(failed("vol:two is an old copy"));
+  expect(await run(["serve", first])).toEqual(failed("vol:two has gone back in time"));
 });
 
 test("a replica joins a mix that another machine has restored", async () => {

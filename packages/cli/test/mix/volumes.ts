@@ -4,6 +4,7 @@
  * never poll, so that they learn of other writers only through their own calls.
  */
 
+import { randomUUID } from "node:crypto";
 import {
   BackendError,
   type BackendPlugin,
@@ -19,7 +20,12 @@ import {
 
 export interface Volume {
   readonly entries: Map<string, StoredEntry>;
-  readonly log: { position: bigint; changes: StoreChange[] }[];
+  readonly log: {
+    position: bigint;
+    commitId: string;
+    previousCommitId: string;
+    changes: StoreChange[];
+  }[];
   isLocked?: boolean;
   /** The number of requests that it has received. */
   requests: number;
@@ -41,6 +47,30 @@ export const environment = { ENGENHO_BACKENDS: `vol=${import.meta.filename}` };
 
 export function copyOf(volume: Volume | undefined): Volume {
   return { entries: new Map(volume?.entries), log: [], requests: 0 };
+}
+
+/**
+ * Stops the replica of the server that has these stores. Returns a function that promotes it, under
+ * the open handles.
+ */
+export function stopReplica(addresses: readonly string[]): () => void {
+  const replicas = addresses.map((address) => ({
+    address,
+    entries: new Map(volumes.get(address)?.entries),
+    commits: volumes.get(address)?.log.length ?? 0,
+  }));
+  return () => {
+    for (const { address, entries, commits } of replicas) {
+      const volume = volumes.get(address);
+      volume?.log.splice(commits);
+      volume?.entries.clear();
+      for (const [key, entry] of entries) volume?.entries.set(key, entry);
+    }
+  };
+}
+
+function headOf({ log }: Volume) {
+  return { position: BigInt(log.length), commitId: log.at(-1)?.commitId ?? "first" };
 }
 
 /** Each host has its own directories, at the same addresses. */
@@ -67,7 +97,7 @@ export const plugin: BackendPlugin = {
       const driver = driverOf(volume, clients.get(context.environment["CLIENT"] ?? ""));
       const log = {
         pollMs: Infinity,
-        latest: async () => (volume.requests++, BigInt(volume.log.length)),
+        latest: async () => (volume.requests++, headOf(volume)),
         readAfter: async (after: bigint) => (volume.requests++, volume.log.slice(Number(after))),
       };
       const store = await createBackend(isShared ? withPolling(driver, log) : driver, {
@@ -98,12 +128,17 @@ function driverOf(volume: Volume, onWrite: OnWrite | undefined) {
     if (entry === undefined) entries.delete(key);
     else entries.set(key, entry);
     const position = BigInt(log.length + 1);
-    log.push({ position, changes: [entry ? { type: "put", entry } : { type: "remove", ref }] });
+    const ids = { commitId: randomUUID(), previousCommitId: headOf(volume).commitId };
+    log.push({
+      position,
+      ...ids,
+      changes: [entry ? { type: "put", entry } : { type: "remove", ref }],
+    });
     await onWrite?.(ref, true);
-    return { position, previous: position - 1n };
+    return { position, previous: position - 1n, ...ids };
   }
   return {
-    load: async () => ({ entries: [...entries.values()], position: BigInt(log.length) }),
+    load: async () => ({ entries: [...entries.values()], ...headOf(volume) }),
     put: (entry: StoredEntry, expected: Expected) => write(entry.ref, entry, expected),
     remove: (ref: ResourceRef, expected: Expected) => write(ref, undefined, expected),
     close: async () => void (volume.isLocked = false),
