@@ -1,12 +1,13 @@
 /** Driver programs as plugins of the `engenho` command. */
 
-import { existsSync, mkdirSync, symlinkSync, writeFileSync } from "node:fs";
-import { delimiter, join } from "node:path";
+import { existsSync, mkdirSync, readdirSync, symlinkSync, writeFileSync } from "node:fs";
+import { delimiter, dirname, join } from "node:path";
+import { PluginRegistry } from "@engenho/sdk/plugins";
 import { engenhoBin } from "@engenho/testbed";
 import { expect, test } from "vitest";
 import { realKubectl, serve } from "../packaging/serve.ts";
 import { runCommand } from "../run-command.ts";
-import { exclusiveExample, repository, temporaryDirectory } from "./support.ts";
+import { exclusiveExample, python, repository, temporaryDirectory } from "./support.ts";
 
 /** A project whose `bin` has the Python example as the plugin for `py:`. */
 function project(pathEntry: (directory: string) => string) {
@@ -56,4 +57,44 @@ test("a cluster file routes to a program that --backend names, with paths relati
     code: 0,
   });
   expect(existsSync(join(directory, "cluster/services/store.db"))).toBe(true);
+});
+
+test("a program joins interop and the test of a mix, on scratch stores that are removed", async () => {
+  const [directory, TMPDIR] = [temporaryDirectory(), temporaryDirectory()];
+  const environment = {
+    ...process.env,
+    PATH: [dirname(python), process.env["PATH"]].join(delimiter),
+    TMPDIR,
+    XDG_CACHE_HOME: temporaryDirectory(),
+    ENGENHO_BACKENDS: `py=${exclusiveExample}`,
+  };
+  const suite = (...args: string[]) =>
+    runCommand(process.execPath, [engenhoBin, "test", ...args], directory, environment);
+  const store = { routes: [{ kinds: ["ConfigMap"], store: "py:./data" }], otherwise: "./rest" };
+  const faces = [{ name: "a", protocol: "kubernetes", store }];
+  writeFileSync(join(directory, "mix.yaml"), JSON.stringify({ faces }));
+  mkdirSync(join(directory, "data"));
+
+  const passed = { code: 0, output: expect.stringContaining("as root") };
+  expect(await suite("interop", "py:./data", "dir:./rest")).toMatchObject(passed);
+  expect(await suite("mix.yaml", "--smoke")).toMatchObject(passed);
+  expect(readdirSync(directory, { recursive: true })).toEqual(["data", "mix.yaml"]);
+  expect(readdirSync(TMPDIR).filter((name) => name.startsWith("engenho"))).toEqual([]);
+  const refused = { code: 1, output: expect.stringContaining("use --exec") };
+  expect(await suite("py:./data")).toMatchObject(refused);
+});
+
+test("a program's hooks refuse a server, and remove no other directory than a scratch store", async () => {
+  const directory = temporaryDirectory();
+  const registry = new PluginRegistry({
+    from: import.meta.url,
+    backends: [`py=${exclusiveExample}`],
+  });
+  const { testing } = (await registry.resolve(`py:${directory}`)).plugin;
+  expect(() => testing?.scratch("py://127.0.0.1/shop", "one")).toThrow("--exec and --address");
+  for (const path of [directory, join(directory, "engenho-scratch-one")]) {
+    mkdirSync(path, { recursive: true });
+    await expect(testing?.destroy(`py:${path}`)).rejects.toThrow("not the address of a scratch");
+    expect(existsSync(path)).toBe(true);
+  }
 });

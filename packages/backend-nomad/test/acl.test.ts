@@ -1,7 +1,7 @@
 /** Tokens on a real Nomad with ACLs. */
 
 import { randomUUID } from "node:crypto";
-import { suiteByAddress } from "@engenho/testbed";
+import { suiteByAddress, suiteOnMix } from "@engenho/testbed";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { plugin } from "../src/plugin.ts";
 import { failureOf, jobFile, jobRights, open, sandboxes, server, tokenWith } from "./support.ts";
@@ -17,6 +17,16 @@ describe.skipIf(server === undefined)("ACLs", () => {
     const error = await failureOf((await sandbox()).open({ token }));
     expect(error).toMatchObject({ code: "permission_denied", verb: "open" });
     expect(String(error)).not.toContain(token);
+  });
+
+  test("a mix passes the suite, and needs a management token only if checks write jobs", async () => {
+    const box = await sandbox();
+    const route = { kinds: ["Job"], store: `nomad://${new URL(box.cluster.address).host}` };
+    const all = await suiteOnMix(route, { NOMAD_TOKEN: box.cluster.managementToken });
+    expect(all.status, all.output).toBe(0);
+    const NOMAD_TOKEN = await tokenWith(box, 'policy = "write"');
+    const some = await suiteOnMix({ ...route, namespaces: ["prod"] }, { NOMAD_TOKEN });
+    expect(some.status, some.output).toBe(0);
   });
 
   test("the suite and its clean-up need a management token", async () => {

@@ -5,7 +5,7 @@
 
 import { createInMemoryBackend } from "@engenho/sdk";
 import { expect, test } from "vitest";
-import { suiteManifest } from "../src/checks/fixtures/suite-manifest.ts";
+import { suiteManifest } from "../src/subject/default-manifests.ts";
 import { requirements } from "../src/requirements/index.ts";
 import { runAll } from "./support/fake-backend.ts";
 

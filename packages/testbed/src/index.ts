@@ -45,5 +45,6 @@ export { valkey } from "./servers/valkey.ts";
 export { startValkey, type Valkey } from "./valkey/start-valkey.ts";
 export { type GoSuite, goSuiteForTests, pythonClientForTests } from "./servers/client-suites.ts";
 export { suiteByAddress } from "./suite-by-address.ts";
+export { suiteOnMix } from "./suite-on-mix.ts";
 export { suiteShare } from "./suite-share.ts";
 export { binFlags, conformanceBin, engenhoBin } from "./run/commands.ts";

@@ -15,7 +15,7 @@ import { programSubject, redactWord } from "../subject/program/program-subject.t
 import { safeName, safeText } from "../subject/safe-text.ts";
 import { shownAddress } from "../subject/shown-address.ts";
 import type { Subject } from "../subject/subject.ts";
-import type { ProgramSource } from "../subject/subject-source.ts";
+import type { AddressSource, ProgramSource } from "../subject/subject-source.ts";
 
 export interface Target {
   readonly subject: Subject;
@@ -29,11 +29,12 @@ export interface Target {
 export async function loadTargets(
   texts: readonly string[],
   backends: readonly string[],
+  purpose: Pick<AddressSource, "isForInterop"> = {},
 ): Promise<Target[]> {
   const targets: Target[] = [];
   for (const text of texts) {
     if (isAddress(text)) {
-      const source = { address: text, backends };
+      const source = { address: text, backends, ...purpose };
       const subject = await addressSubject(source);
       const address = subject[addressLabel] ?? subject.name;
       targets.push({ subject, label: { address }, notice: await noticeOf(source) });

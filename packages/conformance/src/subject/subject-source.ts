@@ -16,6 +16,8 @@ export interface AddressSource {
   readonly address: string;
   /** The values of `--backend`. */
   readonly backends: readonly string[];
+  /** Whether the subject only has to exchange snapshots, so that it may be a driver program. */
+  readonly isForInterop?: boolean;
 }
 
 interface ModuleSource {

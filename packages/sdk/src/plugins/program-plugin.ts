@@ -2,16 +2,16 @@
 
 import { createHash } from "node:crypto";
 import { accessSync, constants, statSync } from "node:fs";
-import { basename, delimiter, isAbsolute, join, resolve } from "node:path";
+import { basename, delimiter, isAbsolute, join } from "node:path";
 import type { BackendPlugin } from "../plugin/index.ts";
 import { openProgramBackend } from "../program/index.ts";
 import { schemesIn } from "./installed-packages.ts";
+import { directoryIn } from "./program-address.ts";
+import { programTesting } from "./program-testing.ts";
 import { packagePrefix } from "./schemes.ts";
 
-const isWindows = process.platform === "win32";
-
 /** Windows starts only these without a shell. */
-const extension = isWindows ? ".exe" : "";
+const extension = process.platform === "win32" ? ".exe" : "";
 
 /** One plugin for each program, because cluster files compare plugins to find duplicate stores. */
 const plugins = new Map<string, BackendPlugin>();
@@ -21,7 +21,7 @@ export function programPlugin(file: string): BackendPlugin {
   const plugin: BackendPlugin = plugins.get(file) ?? {
     version: 1,
     parse(text, { base, environment }) {
-      const address = addressForProgram(text, base);
+      const address = directoryIn(text, base) ?? text;
       return {
         // Hashed, because only the program knows which parts are secret.
         key: createHash("sha256").update(address).digest("hex"),
@@ -29,21 +29,10 @@ export function programPlugin(file: string): BackendPlugin {
           openProgramBackend({ command: [file], address, create, defaultNamespace, environment }),
       };
     },
+    testing: programTesting,
   };
   plugins.set(file, plugin);
   return plugin;
-}
-
-/**
- * `scheme:./data` and `scheme:/data` become absolute paths, as under `conformance --exec`. Other
- * addresses are passed whole.
- */
-function addressForProgram(address: string, base: string): string {
-  const target = address.slice(address.indexOf(":") + 1);
-  const isPath =
-    /^(?:\.\.?(?:\/|$)|\/(?!\/))/.test(target) ||
-    (isWindows && /^(?:\.{0,2}\\|[a-z]:[\\/])/i.test(target));
-  return isPath ? resolve(base, target) : address;
 }
 
 /** The path of the executable `engenho-backend-<scheme>` on PATH. */
