@@ -28,7 +28,7 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version: "22.19"
-      - run: CI=false npm test
+      - run: npm test
 
   linux:
     strategy:
@@ -64,6 +64,3 @@ jobs:
         shell: bash
       - run: npm run pack
       - run: npm test
-        # Leaves the static checks to their own job. typedoc refuses the paths that it gets on Windows.
-        env:
-          CI: "false"

@@ -40,7 +40,7 @@ jobs:
       - run: npm run build
       # The first job to finish saves the cache, so each must have every server.
       - run: npm run testbed -- prepare
-      # As in `npm run soak`, only the tests have CI=true, which .ci/run sets.
+      # As in `npm run soak`, only the tests have CI=true, which `--all` in .ci/run sets.
       - run: CI=false ${{ matrix.command }}
 
   coverage:

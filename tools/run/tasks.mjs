@@ -9,7 +9,8 @@ import { isAtLeast } from "./platform.mjs";
  * @typedef {object} Step
  * @property {string} name The name that is printed.
  * @property {readonly string[]} command Found on PATH, node_modules/.bin first.
- * @property {Readonly<Record<string, string>>} [environment] Additional environment variables.
+ * @property {Readonly<Record<string, string | undefined>>} [environment] Environment variables to
+ *   set, or with `undefined` to remove.
  * @property {boolean} [live] Shows its output while it runs; others show theirs only if they fail.
  * @property {boolean} [hasLastWord] Prints its own result, so no summary line follows a success.
  * @property {string} [announce] Printed before a slow step.
@@ -22,8 +23,6 @@ const SUBJECTS = [
   // The subject simulates power losses. Windows does not promise to survive one.
   process.platform === "win32" ? tmpdir() : "packages/backend-fs/conformance.ts",
 ];
-
-const isCi = process.env["CI"] === "true";
 
 /** The oldest Node that the published packages support. */
 const OLDEST_FOR_USERS = "22.19";
@@ -166,17 +165,40 @@ function quickTests() {
 }
 
 /**
- * @param {readonly string[]} passedArguments For vitest. They select from all tests.
+ * With `CI=true`, a test fails if it lacks a server or root. Every CI service sets that variable,
+ * so it cannot say which tests the caller wants.
+ * @param {"true" | undefined} value
+ * @param {Stages} stages
+ * @returns {Stages}
+ */
+function withCi(value, stages) {
+  return stages.map((steps) =>
+    steps.map((step) => ({ ...step, environment: { ...step.environment, CI: value } })),
+  );
+}
+
+/**
+ * @param {readonly string[]} passedArguments `--all`, and arguments for vitest.
  * @returns {Stages}
  */
 function tests(passedArguments) {
+  if (passedArguments.length === 0) return withCi(undefined, quickTests());
+  if (!passedArguments.includes("--all")) return selectedTests(passedArguments);
+  const selection = passedArguments.filter((argument) => argument !== "--all");
+  if (selection.length > 0) return withCi("true", selectedTests(selection));
+  const all = isLinux ? selectedTests([]) : [[build], ...quickTests()];
+  return withCi("true", [checks(), ...all]);
+}
+
+/**
+ * @param {readonly string[]} passedArguments For vitest. They select from all tests.
+ * @returns {Stages}
+ */
+function selectedTests(passedArguments) {
   // Coverage counts only the sources.
   const environment = { BUILT: String(!passedArguments.includes("--coverage")) };
   const files = { ...testFiles(passedArguments), environment };
-  const selected = [[build], isLinux ? [servers] : [], [files]];
-  if (passedArguments.length > 0) return selected;
-  if (!isCi) return quickTests();
-  return isLinux ? [checks(), ...selected] : [checks(), [build], ...quickTests()];
+  return [[build], isLinux ? [servers] : [], [files]];
 }
 
 /**
