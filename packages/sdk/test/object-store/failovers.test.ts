@@ -1,12 +1,13 @@
 /** Failovers at moments that a few seeds of random.test.ts would seldom hit. */
 
 import { EventEmitter, on } from "node:events";
-import { BackendError, encodeSnapshot, type StoreBackend } from "@engenho/sdk";
+import { BackendError, encodeSnapshot } from "@engenho/sdk";
 import { objectStoreTesting } from "@engenho/sdk/object-store";
 import { ManualClock } from "@engenho/testbed";
 import { beforeEach, expect, test } from "vitest";
 import { decodeObject, encodeObject } from "../../src/object-store/object-codec.ts";
 import { body, failure, ref, settle } from "../backend/support.ts";
+import { namesIn } from "./history.ts";
 import { type Network, SimulatedBucket } from "./simulated-bucket.ts";
 
 let bucket: SimulatedBucket;
@@ -24,10 +25,6 @@ const large = (name: string) => body(name, "x".repeat(20_000));
 async function write(...names: string[]): Promise<void> {
   await using store = await bucket.open();
   for (const name of names) await store.apply("native", large(name));
-}
-
-async function namesIn(store: StoreBackend): Promise<string[]> {
-  return (await store.list("Job", undefined, "native")).items.map((item) => item.ref.name);
 }
 
 async function storedNames(): Promise<string[]> {

@@ -5,14 +5,11 @@ import { BackendError, type StoreBackend } from "@engenho/sdk";
 import fc from "fast-check";
 import { assert, expect, onTestFinished, test } from "vitest";
 import { body, failure, settle } from "../backend/support.ts";
+import { namesIn } from "./history.ts";
 import { type Network, SimulatedBucket } from "./simulated-bucket.ts";
 
 const commitKey = (position: number) => `${`${position}`.padStart(16, "0")}.commit`;
 const positionOf = (key: string) => Number(key.slice(0, 16));
-
-async function namesIn(store: StoreBackend): Promise<string[]> {
-  return (await store.list("Job", undefined, "native")).items.map((item) => item.ref.name);
-}
 
 const namesUpTo = (count: number) =>
   Array.from({ length: count }, (_, index) => `n${`${index + 1}`.padStart(2, "0")}`);

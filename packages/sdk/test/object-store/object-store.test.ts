@@ -7,6 +7,7 @@ import { beforeEach, describe, expect, test } from "vitest";
 import { eventsOf } from "../backend/changes/support.ts";
 import { Gate } from "../backend/map-driver.ts";
 import { body, failure, ref, settle } from "../backend/support.ts";
+import { commit, namesIn } from "./history.ts";
 import { type Network, SimulatedBucket } from "./simulated-bucket.ts";
 
 let bucket: SimulatedBucket;
@@ -14,15 +15,6 @@ beforeEach(() => void (bucket = new SimulatedBucket()));
 
 const isCommit = ({ method, key }: { method: string; key: string }): boolean =>
   method === "create" && key.endsWith(".commit");
-
-async function namesIn(store: StoreBackend): Promise<string[]> {
-  return (await store.list("Job", undefined, "native")).items.map((item) => item.ref.name);
-}
-
-async function commit(store: StoreBackend, count: number): Promise<void> {
-  for (let index = 0; index < count; index++) await store.apply("native", body("busy", `${index}`));
-  await settle();
-}
 
 /** Holds the first commit before or after it has reached the bucket. */
 function pausing(when: "before" | "after", gate: Gate): Network {

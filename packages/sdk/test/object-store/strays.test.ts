@@ -1,14 +1,11 @@
 /** The bucket is put back to an earlier state while writers are running. */
 
-import { BackendError, type StoreBackend } from "@engenho/sdk";
+import { BackendError } from "@engenho/sdk";
 import fc from "fast-check";
 import { assert, expect, test } from "vitest";
 import { body, failure, settle } from "../backend/support.ts";
+import { namesIn } from "./history.ts";
 import { type Network, SimulatedBucket } from "./simulated-bucket.ts";
-
-async function namesIn(store: StoreBackend): Promise<string[]> {
-  return (await store.list("Job", undefined, "native")).items.map((item) => item.ref.name);
-}
 
 const cases = [1, 2, 3].flatMap((lost) =>
   [0, 1, 2, 3].flatMap((refilled) => [false, true].map((dies) => ({ lost, refilled, dies }))),

@@ -1,10 +1,11 @@
 /** An object store over time: its growth, its clean-up, and servers that push back. */
 
-import { BackendError, encodeSnapshot, type StoreBackend } from "@engenho/sdk";
+import { BackendError, encodeSnapshot } from "@engenho/sdk";
 import { Monitor } from "@engenho/sdk/internal";
 import { ManualClock } from "@engenho/testbed";
 import { beforeEach, describe, expect, test } from "vitest";
-import { body, failure, ref, settle } from "../backend/support.ts";
+import { body, failure, ref } from "../backend/support.ts";
+import { commit, namesIn } from "./history.ts";
 import { type Network, SimulatedBucket } from "./simulated-bucket.ts";
 
 let bucket: SimulatedBucket;
@@ -21,15 +22,6 @@ function snapshotOf(count: number, textOf: (index: number) => string): Uint8Arra
   return encodeSnapshot(
     names.map((name, index) => ({ ref: ref(name), envelope: body(name, textOf(index)) })),
   );
-}
-
-async function namesIn(store: StoreBackend): Promise<string[]> {
-  return (await store.list("Job", undefined, "native")).items.map((item) => item.ref.name);
-}
-
-async function commit(store: StoreBackend, count: number): Promise<void> {
-  for (let index = 0; index < count; index++) await store.apply("native", body("busy", `${index}`));
-  await settle();
 }
 
 const withoutDeletes: Network = async ({ method }, send) => {
