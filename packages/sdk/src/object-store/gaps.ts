@@ -1,9 +1,9 @@
 /** A gap is a missing commit before a later one. No write fills it, and no reader passes it. */
 
 import { BackendError } from "../contract/index.ts";
-import { HistoryGuard } from "./history-guard.ts";
+import { HistoryGuard, type Reader } from "./history-guard.ts";
 import { commitKey, Listing } from "./keys.ts";
-import { decodeObject } from "./object-codec.ts";
+import { decodeObject, type StoredObject } from "./object-codec.ts";
 import type { StoredRecord } from "./records.ts";
 import type { Requests } from "./requests.ts";
 import { idOfStray } from "./strays.ts";
@@ -46,10 +46,9 @@ export async function removeFromGap(
   if (!mayFillGap && !listing.hasGapBefore(position)) return false;
   const key = commitKey(position);
   // A repeated removal must not hit the commit of another writer.
-  const guard = new HistoryGuard(async () => {
-    const own = await requests.get(key);
-    if (own === undefined || decodeObject(key, own).id !== id) return `${key} is gone`;
-    return (await isFollowed(requests, commit)) ? `${key} is part of the log` : undefined;
+  const guard = new HistoryGuard(async (reader) => {
+    if ((await readCommit(reader, position))?.id !== id) return `${key} is gone`;
+    return (await isFollowed(reader, commit)) ? `${key} is part of the log` : undefined;
   });
   try {
     await requests.remove([key], guard);
@@ -61,13 +60,15 @@ export async function removeFromGap(
 }
 
 /** Whether another commit depends on this one, directly or by way of a stray one. */
-async function isFollowed(requests: Requests, { position, id }: StoredRecord): Promise<boolean> {
-  const [next, second] = await Promise.all(
-    [commitKey(position + 1), commitKey(position + 2)].map(async (key) => {
-      const bytes = await requests.get(key);
-      return bytes && decodeObject(key, bytes);
-    }),
-  );
+async function isFollowed(reader: Reader, { position, id }: StoredRecord): Promise<boolean> {
+  const next = await readCommit(reader, position + 1);
   if (next === undefined) return false;
-  return next.history.at(-1) === id || second?.history.at(-1) === idOfStray(id, next.id);
+  if (next.history.at(-1) === id) return true;
+  return (await readCommit(reader, position + 2))?.history.at(-1) === idOfStray(id, next.id);
+}
+
+async function readCommit(reader: Reader, position: number): Promise<StoredObject | undefined> {
+  const key = commitKey(position);
+  const bytes = await reader.get(key);
+  return bytes && decodeObject(key, bytes);
 }

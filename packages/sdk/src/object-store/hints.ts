@@ -47,7 +47,7 @@ export class Hints {
         () => "the stream ended",
         (error: unknown) => describeFailure(error),
       );
-      this.#requests.noteFailure();
+      this.#requests.endEpoch();
       if (this.#requests.now() - openedAt > longestReopenMs) pauseMs = firstReopenMs;
       if (pauseMs > firstReopenMs)
         this.warning = `the object store's watch keeps failing, so other clients' writes arrive late: ${reason}`;

@@ -9,6 +9,7 @@ import { ManualClock } from "@engenho/testbed";
 import { revisionOf } from "../../src/object-store/log-state.ts";
 import { decodeObject } from "../../src/object-store/object-codec.ts";
 import type { Random } from "../hostile/random.ts";
+import { type RateLimit, rateLimiter } from "./limits.ts";
 import { type Network, SimulatedBucket } from "./simulated-bucket.ts";
 
 export interface Faults {
@@ -42,14 +43,15 @@ export class FaultyServer {
 
   constructor(random: Random) {
     this.#random = random;
-    this.bucket.maxObjectBytes = 65_536;
   }
 
   sleep(ms: number): Promise<void> {
     return new Promise((resolve) => void this.clock.setTimeout(resolve, ms));
   }
 
-  connect(): Client {
+  /** @param limit It lasts after the other faults have ended. */
+  connect(limit?: RateLimit): Client {
+    const count = limit && rateLimiter(this.clock, limit);
     const random = this.#random;
     let connectedTo = this.failovers;
     const network: Network = async ({ method, key }, send) => {
@@ -61,11 +63,13 @@ export class FaultyServer {
       const isUp = () => server === this.failovers && this.clock.now() >= this.#downUntil;
       const travel = async () => {
         // Usually a few milliseconds, and sometimes long enough for a clean-up or a timeout.
-        if (this.faults) await this.sleep(1 + random.below(random.chance(0.04) ? 5_000 : 5));
+        if (this.faults)
+          await this.sleep(1 + random.below(loss > 0 && random.chance(0.04) ? 5_000 : 5));
         if (client.isDead) throw killed();
         if (!isUp()) throw new Error("the connection was reset");
       };
       await travel();
+      count?.();
       if (random.chance(loss / 2)) {
         if (random.chance(0.5))
           void this.sleep(random.below(3_000)).then(() => isUp() && deliver());

@@ -8,6 +8,7 @@ import { createObjectStoreBackend, objectStoreTesting } from "@engenho/sdk/objec
 import { body, ref } from "../backend/support.ts";
 import { Random } from "../hostile/random.ts";
 import { type Client, type Faults, FaultyServer } from "./faulty-server.ts";
+import { type RateLimit, SlowLink } from "./limits.ts";
 
 export interface Scenario extends Faults {
   readonly writesPerClient: number;
@@ -15,6 +16,8 @@ export interface Scenario extends Faults {
   readonly restores: number;
   /** Who removes commits: a client without faults, closing handles, or a long log's writers. */
   readonly cleanUp: "compact" | "purge" | "length";
+  /** Trouble of each handle that never ends. Clients then go on until enough writes succeed. */
+  readonly limit?: "throttled" | "slow";
 }
 
 /** A value that was read, watched or acknowledged. */
@@ -47,6 +50,8 @@ export class Run {
   readonly finalReads: Version[][] = [];
   readonly #scenario: Scenario;
   readonly #random: Random;
+  readonly #rateLimit: RateLimit | undefined;
+  readonly #valueBytes: number;
   #tokens = 0;
 
   constructor(scenario: Scenario, seed: number) {
@@ -54,6 +59,13 @@ export class Run {
     this.#random = new Random(seed);
     this.server = new FaultyServer(this.#random);
     this.server.bucket.pageSize = scenario.cleanUp === "length" ? 100 : 2 + this.#random.below(4);
+    if (scenario.limit === "throttled") {
+      this.#rateLimit = { rate: this.#random.pick([5, 10]), burst: this.#random.pick([1, 5, 20]) };
+      this.server.bucket.pageSize = 100;
+    }
+    // On the slow link, one value outlasts the time limit of a first attempt.
+    this.#valueBytes = scenario.limit === "slow" ? 420_000 : 15_000;
+    this.server.bucket.maxObjectBytes = scenario.limit === "slow" ? 1_000_000 : 65_536;
   }
 
   async play(): Promise<void> {
@@ -77,7 +89,7 @@ export class Run {
     const commits = this.#scenario.cleanUp === "length" ? 480 : 0;
     for (let index = 0; index < commits; index++)
       await store.apply("native", body("a", `${index}`));
-    for (const name of names) await store.apply("native", valueOf(name, ["start"]));
+    for (const name of names) await store.apply("native", this.#valueOf(name, ["start"]));
   }
 
   async #work(): Promise<void> {
@@ -90,6 +102,9 @@ export class Run {
     // The call that first notices a rollback fails.
     for (const store of stores) await this.#append(store);
     await server.sleep(60_000);
+    // A read times out while its handle is catching up.
+    if (this.#scenario.limit !== undefined)
+      for (const store of stores) await this.#readUntilCaughtUp(store);
     stores.push(await server.bucket.open(undefined, { clock: server.clock }));
     for (const [index, store] of stores.entries())
       await store.apply("native", body("last", `${index}`));
@@ -101,11 +116,12 @@ export class Run {
 
   /** Opens a new handle whenever the last one has died or purged. The last one stays open. */
   async #runProcess({ clients, pollMs }: (typeof handles)[number]) {
-    const { writesPerClient, restores, cleanUp } = this.#scenario;
+    const { writesPerClient, restores, cleanUp, limit } = this.#scenario;
     const options = { name: "test", clock: this.server.clock, pollMs, purge: cleanUp === "purge" };
     for (let left = clients * writesPerClient; ;) {
-      const client = this.server.connect();
-      const store = await createObjectStoreBackend(client, options).catch(async (error) => {
+      const client = this.server.connect(this.#rateLimit);
+      const objects = limit === "slow" ? new SlowLink(this.server.clock).to(client) : client;
+      const store = await createObjectStoreBackend(objects, options).catch(async (error) => {
         if (error.code === "corrupt") throw error;
         await this.#note(error);
         return undefined;
@@ -116,8 +132,9 @@ export class Run {
       const write = async () => {
         while (left > until && !client.isDead) {
           left--;
-          if (clients === 1 && this.#random.chance(restores)) await this.#restore(store, client);
-          else await this.#append(store);
+          const isRestore = clients === 1 && this.#random.chance(restores);
+          const isWritten = await (isRestore ? this.#restore(store, client) : this.#append(store));
+          if (limit !== undefined && !isWritten) left++;
         }
       };
       await Promise.all(Array.from({ length: clients }, write));
@@ -126,7 +143,7 @@ export class Run {
     }
   }
 
-  async #append(store: StoreBackend): Promise<void> {
+  async #append(store: StoreBackend): Promise<boolean> {
     const name = this.#random.pick(names);
     const token = `w${this.#tokens++}`;
     const before = this.acknowledged.filter((one) => one.name === name);
@@ -136,23 +153,34 @@ export class Run {
       this.missed.push(...before.filter((one) => positionOf(one) > positionOf(found)));
       const tokens = [...found.tokens, token];
       const options = { ifRevision: found.revision };
-      const { revision } = await store.apply("native", valueOf(name, tokens), options);
+      const { revision } = await store.apply("native", this.#valueOf(name, tokens), options);
       this.acknowledged.push({ name, revision, tokens });
+      return true;
     } catch (error) {
       await this.#note(error, token);
+      return false;
     }
   }
 
-  async #restore(store: StoreBackend, client: Client): Promise<void> {
+  async #restore(store: StoreBackend, client: Client): Promise<boolean> {
     const tokens = [`r${this.#tokens++}`];
-    const entries = names.map((name) => ({ ref: ref(name), envelope: valueOf(name, tokens) }));
+    const entries = names.map((name) => ({
+      ref: ref(name),
+      envelope: this.#valueOf(name, tokens),
+    }));
     try {
       await store.restore(encodeSnapshot(entries));
       for (const name of names)
         this.acknowledged.push({ name, revision: client.lastRestore ?? "", tokens });
+      return true;
     } catch (error) {
       await this.#note(error, tokens[0]);
+      return false;
     }
+  }
+
+  async #readUntilCaughtUp(store: StoreBackend): Promise<void> {
+    while ((await read(store, "a").catch((error) => this.#note(error))) === undefined);
   }
 
   /** Records every event until the store is closed. An outage ends a watch, so it opens another. */
@@ -174,6 +202,11 @@ export class Run {
     }
   }
 
+  /** The padding makes checkpoints and restores span several objects. */
+  #valueOf(name: string, tokens: readonly string[]): Uint8Array {
+    return body(name, tokens.join(",").padEnd(this.#valueBytes));
+  }
+
   async #note(error: unknown, token?: string): Promise<void> {
     if (!BackendError.is(error)) throw error;
     this.errors.push(error);
@@ -184,11 +217,6 @@ export class Run {
 
 export function positionOf({ revision }: Version): number {
   return Number.parseInt(revision);
-}
-
-/** The padding makes checkpoints and restores span several objects. */
-function valueOf(name: string, tokens: readonly string[]): Uint8Array {
-  return body(name, tokens.join(",").padEnd(15_000));
 }
 
 function tokensOf(envelope: Uint8Array): string[] {

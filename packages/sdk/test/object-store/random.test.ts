@@ -1,12 +1,9 @@
 /** Seeded runs on a faulty server. A store may lose only what its server has lost. */
 
-import crypto from "node:crypto";
-import { syncBuiltinESMExports } from "node:module";
-import { describe, expect, test, vi } from "vitest";
-import { Random } from "../hostile/random.ts";
+import { describe, expect, test } from "vitest";
 import { names, positionOf, Run, type Scenario, type Version } from "./random-run.ts";
+import { firstSeed, seedRandomness } from "./seeded.ts";
 
-const firstSeed = Number(process.env["SEED"] ?? 1);
 const count = process.env["SOAK"] === "true" ? 200 : 2;
 const seeds = Array.from({ length: count }, (_, index) => firstSeed + index);
 
@@ -21,20 +18,13 @@ const lossy: Scenario = {
 const failing = { loss: 0.06, failovers: 8, deaths: 0.01, restores: 0.1, writesPerClient: 30 };
 
 async function play(scenario: Scenario, seed: number): Promise<Run> {
-  // Ids and the pauses between attempts must follow the seed too.
-  const random = new Random(~seed);
-  const spies = [
-    vi.spyOn(Math, "random").mockImplementation(() => random.below(1_000) / 1_000),
-    vi.spyOn(crypto, "randomBytes").mockImplementation((size) => Buffer.from(random.bytes(size))),
-  ];
-  syncBuiltinESMExports();
+  const restore = seedRandomness(seed);
   try {
     const run = new Run(scenario, seed);
     await run.play();
     return run;
   } finally {
-    for (const spy of spies) spy.mockRestore();
-    syncBuiltinESMExports();
+    restore();
   }
 }
 
@@ -78,6 +68,29 @@ test.for(seeds)("writes finish although a tenth of the calls fail (seed %i)", as
 describe.for(["compact", "purge", "length"] as const)("with clean-ups by %s", (cleanUp) => {
   test.for(seeds)("failovers lose only what the server lost (seed %i)", async (seed) => {
     const run = await play({ ...failing, cleanUp }, seed);
+    expectOneHistory(run);
+    expect(run.server.failovers).toBeGreaterThan(0);
+  });
+});
+
+// Such a run ends only when every client has had enough writes acknowledged.
+describe.for([
+  { limit: "throttled", writesPerClient: 10 },
+  { limit: "slow", writesPerClient: 5 },
+] as const)("on a server that stays $limit", (trouble) => {
+  const scenario = { ...failing, ...trouble, cleanUp: "purge" } as const;
+  const fewSeeds = seeds.slice(0, count / 2);
+
+  test.for(fewSeeds)("all writes finish (seed %i)", async (seed) => {
+    const run = await play({ ...scenario, loss: 0, failovers: 0, deaths: 0 }, seed);
+    expectOneHistory(run);
+    // A call fails only by losing a race, or while its handle is catching up.
+    const others = run.errors.filter(({ code, timeLimit }) => code !== "conflict" && !timeLimit);
+    expect(others.map(({ message }) => message)).toEqual([]);
+  });
+
+  test.for(fewSeeds)("they also finish with failovers (seed %i)", async (seed) => {
+    const run = await play(scenario, seed);
     expectOneHistory(run);
     expect(run.server.failovers).toBeGreaterThan(0);
   });
