@@ -9,7 +9,7 @@ import { ManualClock } from "@engenho/testbed";
 import { revisionOf } from "../../src/object-store/log-state.ts";
 import { decodeObject } from "../../src/object-store/object-codec.ts";
 import type { Random } from "../hostile/random.ts";
-import { type RateLimit, rateLimiter } from "./limits.ts";
+import { type RateLimit, rateLimiter, SlowLink } from "./limits.ts";
 import { type Network, SimulatedBucket } from "./simulated-bucket.ts";
 
 export interface Faults {
@@ -22,6 +22,8 @@ export interface Faults {
 
 export interface Client extends ObjectStore {
   isDead: boolean;
+  /** The number of failovers before its connection. */
+  connectedTo: number;
   /** The revision of the last commit in parts that it has sent. */
   lastRestore?: string;
 }
@@ -53,13 +55,12 @@ export class FaultyServer {
   connect(limit?: RateLimit): Client {
     const count = limit && rateLimiter(this.clock, limit);
     const random = this.#random;
-    let connectedTo = this.failovers;
     const network: Network = async ({ method, key }, send) => {
       if (client.isDead) throw killed();
       const isChange = method === "create" || method === "remove";
       const deliver = isChange ? () => this.#change(key, send) : send;
       const { loss = 0, deaths = 0 } = this.faults ?? {};
-      const server = connectedTo;
+      const server = client.connectedTo;
       const isUp = () => server === this.failovers && this.clock.now() >= this.#downUntil;
       const travel = async () => {
         // Usually a few milliseconds, and sometimes long enough for a clean-up or a timeout.
@@ -85,11 +86,12 @@ export class FaultyServer {
     const reconnecting = <T>(call: Promise<T>, signal: AbortSignal): Promise<T> =>
       call.catch((error) => {
         // The caller of an aborted call would not see its failure.
-        if (!signal.aborted) connectedTo = this.failovers;
+        if (!signal.aborted) client.connectedTo = this.failovers;
         throw error;
       });
     const client: Client = {
       isDead: false,
+      connectedTo: this.failovers,
       maxObjectBytes: objects.maxObjectBytes,
       list: (after, signal) => reconnecting(objects.list(after, signal), signal),
       get: (key, signal) => reconnecting(objects.get(key, signal), signal),
@@ -101,6 +103,18 @@ export class FaultyServer {
       },
     };
     return client;
+  }
+
+  /** Puts a client behind a slow link. An upload cannot go on to another server. */
+  slowDown(client: Client): ObjectStore {
+    return new SlowLink(this.clock).to(client, () => {
+      const server = client.connectedTo;
+      return () => {
+        if (server === this.failovers) return;
+        client.connectedTo = this.failovers;
+        throw new Error("the connection was reset");
+      };
+    });
   }
 
   /** A client without faults, whose changes a failover can lose too. */

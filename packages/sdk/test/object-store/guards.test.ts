@@ -1,10 +1,12 @@
 /** Nothing that rests on a lost history is sent to the server that has lost it. */
 
 import { EventEmitter, on } from "node:events";
+import { BackendError } from "@engenho/sdk";
 import { beforeEach, expect, test } from "vitest";
+import { commitKey } from "../../src/object-store/keys.ts";
 import { Gate } from "../backend/map-driver.ts";
 import { body, failure, settle } from "../backend/support.ts";
-import { commit, finish, History, namesIn } from "./history.ts";
+import { commit, finish, History, largeSnapshot, namesIn } from "./history.ts";
 
 let history: History;
 /** Leaves only the resource `kept`, at position 1. */
@@ -47,4 +49,70 @@ test("a check is repeated if something fails while its answer is on its way", as
   history.after(/get 2.commit/, failOver);
   await failure(finish(history.clock, store.apply("native", body("new"))));
   expect(history.sent.filter((request) => request === "create 3.commit")).toHaveLength(1);
+});
+
+test("a check is repeated if something fails between its requests", async () => {
+  const store = await history.open();
+  history.fail(/list 3.part/, () => history.bucket.objects.delete(commitKey(2)));
+  await failure(finish(history.clock, store.restore(largeSnapshot)));
+  expect(history.sent).not.toContain("create 3.commit");
+});
+
+test("a check counts although its first attempt has failed", async () => {
+  const store = await history.open();
+  history.fail(/create 3.commit/);
+  history.fail(/get 2.commit/);
+  history.sent.length = 0;
+  await store.apply("native", body("new"));
+  expect(history.sent.lastIndexOf("create 3.commit")).toBe(3);
+});
+
+test("a write ends if no check is free of failures", async () => {
+  const store = await history.open();
+  for (let round = 0; round < 16; round++) {
+    history.after(/get 2.commit/, () => {});
+    history.fail(/list 3.part/);
+  }
+  const error = await failure(finish(history.clock, store.restore(largeSnapshot)));
+  expect(error).toMatchObject({ code: "unavailable", outcome: "none" });
+});
+
+test("a refusal after a lost request leaves the outcome unknown", async () => {
+  const store = await history.open();
+  history.fail(/create 3.commit/);
+  history.at(/create 3.commit/, () => Promise.reject(new BackendError("too_large", "refused")));
+  expect((await failure(store.apply("native", body("new")))).outcome).toBe("unknown");
+});
+
+test("the parts of a refused commit stay while an earlier attempt may arrive", async () => {
+  const store = await history.open();
+  let deliver: (() => unknown) | undefined;
+  history.at(/create 3.commit/, (send) => {
+    deliver = send;
+    throw new Error("the connection was reset");
+  });
+  history.at(/create 3.commit/, () => Promise.reject(new BackendError("no_space", "full")));
+  await failure(store.restore(largeSnapshot));
+  deliver?.();
+  expect(await history.storedNames()).toEqual(["x", "y"]);
+});
+
+test("the parts of a refused commit are removed only when none is on its way", async () => {
+  const store = await history.open();
+  history.before(/create 3.part/, settle);
+  history.giveUp(/create 3.part/);
+  await failure(store.restore(largeSnapshot));
+  await settle();
+  expect(history.bucket.keys(/part/)).toEqual([]);
+});
+
+test("no commit rests on a part whose key holds other bytes", async () => {
+  const store = await history.open();
+  history.at(/create 3.part/, (send) => {
+    send();
+    history.bucket.objects.set(history.bucket.keys(/part/)[0] ?? "", new Uint8Array());
+    return false;
+  });
+  await failure(store.restore(largeSnapshot));
+  expect(await history.storedNames()).toEqual(["kept", "lost"]);
 });

@@ -1,10 +1,10 @@
 /** A bucket on a simulated clock, for short histories in which one request meets one event. */
 
-import type { StoreBackend } from "@engenho/sdk";
+import { BackendError, encodeSnapshot, type StoreBackend } from "@engenho/sdk";
 import { type ObjectStoreOptions, objectStoreTesting } from "@engenho/sdk/object-store";
 import { ManualClock } from "@engenho/testbed";
 import { assert, onTestFinished } from "vitest";
-import { body, settle } from "../backend/support.ts";
+import { body, ref, settle } from "../backend/support.ts";
 import { type Network, SimulatedBucket } from "./simulated-bucket.ts";
 
 interface Step {
@@ -66,6 +66,13 @@ export class History {
     });
   }
 
+  /** The request fails in a way that ends its call at once. */
+  giveUp(pattern: RegExp): void {
+    this.at(pattern, () => {
+      throw new BackendError("unavailable", "down", { retryable: false, outcome: "unknown" });
+    });
+  }
+
   /** Returns a function that puts the bucket back, and then lets another handle write. */
   backUp(): (...names: string[]) => Promise<void> {
     const backup = new Map(this.bucket.objects);
@@ -92,6 +99,11 @@ export class History {
     return await namesIn(store);
   }
 }
+
+/** Its restore needs two parts. */
+export const largeSnapshot: Uint8Array = encodeSnapshot(
+  ["x", "y"].map((name) => ({ ref: ref(name), envelope: body(name, "x".repeat(20_000)) })),
+);
 
 export async function namesIn(store: StoreBackend): Promise<string[]> {
   return (await store.list("Job", undefined, "native")).items.map((item) => item.ref.name);

@@ -41,7 +41,8 @@ export class SlowLink {
     this.#clock = clock;
   }
 
-  to(objects: ObjectStore): ObjectStore {
+  /** @param beginUpload Its result is called after the upload, and throws if that broke off. */
+  to(objects: ObjectStore, beginUpload?: () => () => void): ObjectStore {
     return {
       ...objects,
       get: async (key, signal) => {
@@ -50,7 +51,9 @@ export class SlowLink {
         return bytes;
       },
       create: async (key, bytes, signal) => {
+        const endUpload = beginUpload?.();
         await this.#carry(bytes.length, signal);
+        endUpload?.();
         return await objects.create(key, bytes, signal);
       },
     };

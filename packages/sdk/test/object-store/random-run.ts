@@ -8,7 +8,7 @@ import { createObjectStoreBackend, objectStoreTesting } from "@engenho/sdk/objec
 import { body, ref } from "../backend/support.ts";
 import { Random } from "../hostile/random.ts";
 import { type Client, type Faults, FaultyServer } from "./faulty-server.ts";
-import { type RateLimit, SlowLink } from "./limits.ts";
+import type { RateLimit } from "./limits.ts";
 
 export interface Scenario extends Faults {
   readonly writesPerClient: number;
@@ -120,7 +120,7 @@ export class Run {
     const options = { name: "test", clock: this.server.clock, pollMs, purge: cleanUp === "purge" };
     for (let left = clients * writesPerClient; ;) {
       const client = this.server.connect(this.#rateLimit);
-      const objects = limit === "slow" ? new SlowLink(this.server.clock).to(client) : client;
+      const objects = limit === "slow" ? this.server.slowDown(client) : client;
       const store = await createObjectStoreBackend(objects, options).catch(async (error) => {
         if (error.code === "corrupt") throw error;
         await this.#note(error);
@@ -220,7 +220,9 @@ export function positionOf({ revision }: Version): number {
 }
 
 function tokensOf(envelope: Uint8Array): string[] {
-  return new TextDecoder().decode(decodeEnvelope(envelope).payload).trim().split(",");
+  const { payload } = decodeEnvelope(envelope);
+  const padding = payload.indexOf(" ".charCodeAt(0));
+  return new TextDecoder().decode(payload.subarray(0, padding)).split(",");
 }
 
 async function read(store: StoreBackend, name: string) {
