@@ -8,7 +8,7 @@ import type { StoreBackend } from "../contract/index.ts";
 import { checkObjectStore } from "./check-server.ts";
 import { Connections } from "./connections.ts";
 import { LogDriver } from "./log-driver.ts";
-import { positionOf } from "./log-state.ts";
+import { positionOf } from "./replica/log-state.ts";
 import type { ServerObjects } from "./object-server.ts";
 import type { ObjectStore } from "./object-store.ts";
 

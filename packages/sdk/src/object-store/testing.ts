@@ -3,13 +3,13 @@
 import { systemClock } from "../backend/index.ts";
 import { BackendError } from "../contract/index.ts";
 import type { PluginTesting } from "../plugin/index.ts";
-import { writeCheckpoint } from "./checkpoints.ts";
-import { Committer } from "./committer.ts";
-import { createFormat } from "./format.ts";
-import { formatKey, Listing } from "./keys.ts";
+import { writeCheckpoint } from "./writer/checkpoints.ts";
+import { Committer } from "./writer/committer.ts";
+import { createFormat } from "./layout/format.ts";
+import { formatKey, Listing } from "./layout/keys.ts";
 import type { ObjectStore } from "./object-store.ts";
-import { Replica } from "./replica.ts";
-import { Requests } from "./requests.ts";
+import { Replica } from "./replica/replica.ts";
+import { Requests } from "./client/requests.ts";
 
 /** The suite creates such keys itself, and leaves them behind if it is interrupted. */
 const testKeyPrefix = "0-test.";

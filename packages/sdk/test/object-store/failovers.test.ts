@@ -5,7 +5,7 @@ import { BackendError, encodeSnapshot } from "@engenho/sdk";
 import { objectStoreTesting } from "@engenho/sdk/object-store";
 import { ManualClock } from "@engenho/testbed";
 import { beforeEach, expect, test } from "vitest";
-import { decodeObject, encodeObject } from "../../src/object-store/object-codec.ts";
+import { decodeObject, encodeObject } from "../../src/object-store/layout/object-codec.ts";
 import { body, failure, ref, settle } from "../backend/support.ts";
 import { namesIn } from "./history.ts";
 import { type Network, SimulatedBucket } from "./simulated-bucket.ts";

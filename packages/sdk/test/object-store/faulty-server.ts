@@ -6,8 +6,8 @@
 import { BackendError } from "@engenho/sdk";
 import type { ObjectStore } from "@engenho/sdk/object-store";
 import { ManualClock } from "@engenho/testbed";
-import { revisionOf } from "../../src/object-store/log-state.ts";
-import { decodeObject } from "../../src/object-store/object-codec.ts";
+import { revisionOf } from "../../src/object-store/replica/log-state.ts";
+import { decodeObject } from "../../src/object-store/layout/object-codec.ts";
 import type { Random } from "../hostile/random.ts";
 import { type RateLimit, rateLimiter, SlowLink } from "./limits.ts";
 import { type Network, SimulatedBucket } from "./simulated-bucket.ts";

@@ -1,7 +1,7 @@
 /** A handle tells a rollback from damage, and both from the ordinary work of other handles. */
 
 import { beforeEach, expect, test } from "vitest";
-import { commitKey } from "../../src/object-store/keys.ts";
+import { commitKey } from "../../src/object-store/layout/keys.ts";
 import { body, failure, settle } from "../backend/support.ts";
 import { commit, History, namesIn } from "./history.ts";
 

@@ -3,7 +3,7 @@
 import { EventEmitter, on } from "node:events";
 import { BackendError } from "@engenho/sdk";
 import { beforeEach, expect, test } from "vitest";
-import { commitKey } from "../../src/object-store/keys.ts";
+import { commitKey } from "../../src/object-store/layout/keys.ts";
 import { Gate } from "../backend/map-driver.ts";
 import { body, failure, settle } from "../backend/support.ts";
 import { commit, finish, History, largeSnapshot, namesIn } from "./history.ts";

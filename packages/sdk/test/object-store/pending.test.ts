@@ -2,7 +2,7 @@
 
 import { BackendError, type StoreBackend } from "@engenho/sdk";
 import { beforeEach, expect, test } from "vitest";
-import { commitKey } from "../../src/object-store/keys.ts";
+import { commitKey } from "../../src/object-store/layout/keys.ts";
 import { body, failure, settle } from "../backend/support.ts";
 import { History, namesIn } from "./history.ts";
 

@@ -3,7 +3,7 @@
 import { createHash } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
 import { BackendError } from "../../../src/contract/index.ts";
-import { decodeObject, encodeObject } from "../../../src/object-store/object-codec.ts";
+import { decodeObject, encodeObject } from "../../../src/object-store/layout/object-codec.ts";
 import type { Family, Verdict } from "../family.ts";
 import { flawOfMessage, secret, traceOf } from "../flaw-of-error.ts";
 import { mutateBytes, shorterBytes } from "../mutate-bytes.ts";

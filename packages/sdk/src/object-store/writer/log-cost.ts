@@ -1,7 +1,7 @@
 /** What it costs to open a store, which decides when a checkpoint is due. */
 
-import type { LogState } from "./log-state.ts";
-import type { StoredRecord } from "./records.ts";
+import type { LogState } from "../replica/log-state.ts";
+import type { StoredRecord } from "../layout/records.ts";
 
 /** A small store gets a checkpoint after this many small commits. */
 const leastCommits = 32;

@@ -2,8 +2,8 @@
 
 import { removeFromGap } from "./gaps.ts";
 import type { LogState } from "./log-state.ts";
-import type { StoredRecord } from "./records.ts";
-import type { Requests } from "./requests.ts";
+import type { StoredRecord } from "../layout/records.ts";
+import type { Requests } from "../client/requests.ts";
 
 /** A handle's last commit, until the log has decided on it. That may be after its write failed. */
 export class PendingCommit {

@@ -1,9 +1,9 @@
 /** The object that marks a store and gives the version of its layout. */
 
-import { BackendError } from "../contract/index.ts";
+import { BackendError } from "../../contract/index.ts";
 import { formatKey, Listing } from "./keys.ts";
 import { corruptObject } from "./object-codec.ts";
-import type { Requests } from "./requests.ts";
+import type { Requests } from "../client/requests.ts";
 
 const formatLine = "engenho-object-store v1\n";
 

@@ -1,13 +1,19 @@
 /** Follows the log in the object store. */
 
-import type { StoreChange } from "../backend/index.ts";
-import { BackendError } from "../contract/index.ts";
+import type { StoreChange } from "../../backend/index.ts";
+import { BackendError } from "../../contract/index.ts";
 import { gapError } from "./gaps.ts";
-import { type CheckpointKey, commitKey, formatKey, type Listing, type WaitingKey } from "./keys.ts";
+import {
+  type CheckpointKey,
+  commitKey,
+  formatKey,
+  type Listing,
+  type WaitingKey,
+} from "../layout/keys.ts";
 import { LogState } from "./log-state.ts";
 import { PendingCommit } from "./pending-commit.ts";
-import { readRecord, type StoredRecord } from "./records.ts";
-import type { Requests } from "./requests.ts";
+import { readRecord, type StoredRecord } from "../layout/records.ts";
+import type { Requests } from "../client/requests.ts";
 import { idOfStray } from "./strays.ts";
 import { listFrom, Verifier } from "./verifier.ts";
 

@@ -5,7 +5,7 @@
  */
 
 import { createHash } from "node:crypto";
-import { commitKey } from "./keys.ts";
+import { commitKey } from "../layout/keys.ts";
 
 /** The id by which the next commit refers to a stray one. */
 export function idOfStray(previous: string | undefined, id: string): string {

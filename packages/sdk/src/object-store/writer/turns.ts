@@ -1,9 +1,9 @@
 /** Keeps a busy or nearby writer from starving the others. */
 
-import type { Clock } from "../backend/index.ts";
-import { waitingKey, type WaitingKey } from "./keys.ts";
-import type { Replica } from "./replica.ts";
-import type { Requests } from "./requests.ts";
+import type { Clock } from "../../backend/index.ts";
+import { waitingKey, type WaitingKey } from "../layout/keys.ts";
+import type { Replica } from "../replica/replica.ts";
+import type { Requests } from "../client/requests.ts";
 
 /** The limits of how long others wait for one writer, in milliseconds. It may have crashed. */
 const shortestWaitMs = 500;

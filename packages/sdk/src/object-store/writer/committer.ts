@@ -1,15 +1,15 @@
 /** Appends writes to the log. Those that arrive during a commit share the next one. */
 
-import { type Clock, type Expected, nextTurn, type Written } from "../backend/index.ts";
-import { withoutEffect } from "../backend/without-effect.ts";
-import { BackendError } from "../contract/index.ts";
-import { missingAfterCreate } from "./history-guard.ts";
-import { commitKey } from "./keys.ts";
-import { type LogState, revisionOf } from "./log-state.ts";
-import { type Change, sizeOf } from "./object-codec.ts";
-import { createRecord, newId, removeParts, roomIn, type StoredRecord } from "./records.ts";
-import type { Replica } from "./replica.ts";
-import type { Requests } from "./requests.ts";
+import { type Clock, type Expected, nextTurn, type Written } from "../../backend/index.ts";
+import { withoutEffect } from "../../backend/without-effect.ts";
+import { BackendError } from "../../contract/index.ts";
+import { missingAfterCreate } from "../client/history-guard.ts";
+import { commitKey } from "../layout/keys.ts";
+import { type LogState, revisionOf } from "../replica/log-state.ts";
+import { type Change, sizeOf } from "../layout/object-codec.ts";
+import { createRecord, newId, removeParts, roomIn, type StoredRecord } from "../layout/records.ts";
+import type { Replica } from "../replica/replica.ts";
+import type { Requests } from "../client/requests.ts";
 import { Turns } from "./turns.ts";
 
 /** What a write does to a state. */

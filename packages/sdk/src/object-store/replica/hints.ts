@@ -1,10 +1,10 @@
 /** Follows the author's `watch`, and looks for commits when it yields. */
 
-import { BackendError } from "../contract/index.ts";
-import { describeFailure } from "./client-errors.ts";
-import type { ServerObjects } from "./object-server.ts";
+import { BackendError } from "../../contract/index.ts";
+import { describeFailure } from "../client/client-errors.ts";
+import type { ServerObjects } from "../object-server.ts";
 import type { Replica } from "./replica.ts";
-import type { Requests } from "./requests.ts";
+import type { Requests } from "../client/requests.ts";
 
 export type Watch = NonNullable<ServerObjects["watch"]>;
 

@@ -1,7 +1,7 @@
 /** Lets a call that keeps failing go on alone. */
 
-import type { Clock } from "../backend/async/clock.ts";
-import { Timeout } from "../backend/async/timeout.ts";
+import type { Clock } from "../../backend/async/clock.ts";
+import { Timeout } from "../../backend/async/timeout.ts";
 
 /** Stands for one call, together with the reads that check its guard. */
 export type Ticket = symbol;

@@ -1,13 +1,13 @@
 /** Writes checkpoints, and removes the objects that they cover. */
 
-import { BackendError } from "../contract/index.ts";
-import { HistoryGuard, missingAfterCreate, type Reader } from "./history-guard.ts";
-import { type CheckpointKey, checkpointKey, Listing, prefixOf } from "./keys.ts";
+import { BackendError } from "../../contract/index.ts";
+import { HistoryGuard, missingAfterCreate, type Reader } from "../client/history-guard.ts";
+import { type CheckpointKey, checkpointKey, Listing, prefixOf } from "../layout/keys.ts";
 import { LogCost } from "./log-cost.ts";
-import { LogState } from "./log-state.ts";
-import { createRecord, notStored, removeParts, type StoredRecord } from "./records.ts";
-import type { Replica } from "./replica.ts";
-import type { Requests } from "./requests.ts";
+import { LogState } from "../replica/log-state.ts";
+import { createRecord, notStored, removeParts, type StoredRecord } from "../layout/records.ts";
+import type { Replica } from "../replica/replica.ts";
+import type { Requests } from "../client/requests.ts";
 
 /**
  * Unless the log is large, only the writer of every 16th commit considers a checkpoint, so that

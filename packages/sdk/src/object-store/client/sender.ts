@@ -1,11 +1,11 @@
 /** Repeats a call of the author's client, with time limits and pauses. */
 
 import { setMaxListeners } from "node:events";
-import { boundedCall } from "../backend/async/bounded-call.ts";
-import { CallsInFlight } from "../backend/async/calls-in-flight.ts";
-import type { Clock } from "../backend/async/clock.ts";
-import { pause } from "../backend/async/sleep.ts";
-import { BackendError, type Outcome } from "../contract/index.ts";
+import { boundedCall } from "../../backend/async/bounded-call.ts";
+import { CallsInFlight } from "../../backend/async/calls-in-flight.ts";
+import type { Clock } from "../../backend/async/clock.ts";
+import { pause } from "../../backend/async/sleep.ts";
+import { BackendError, type Outcome } from "../../contract/index.ts";
 import { failureOf, isRefusal, isUnreachable } from "./client-errors.ts";
 import type { HistoryGuard, Reader } from "./history-guard.ts";
 import { RetryQueue, type Ticket } from "./retry-queue.ts";

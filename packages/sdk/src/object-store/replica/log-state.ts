@@ -1,10 +1,10 @@
 /** The store as it is at one position of the log. */
 
-import type { StoreChange, StoredEntry } from "../backend/index.ts";
-import type { ResourceRef, Revision } from "../contract/index.ts";
-import { referenceKey } from "../reference/index.ts";
-import { historyLength } from "./keys.ts";
-import { newId, type StoredRecord } from "./records.ts";
+import type { StoreChange, StoredEntry } from "../../backend/index.ts";
+import type { ResourceRef, Revision } from "../../contract/index.ts";
+import { referenceKey } from "../../reference/index.ts";
+import { historyLength } from "../layout/keys.ts";
+import { newId, type StoredRecord } from "../layout/records.ts";
 
 /** The id makes it unique, even if the bucket is restored from a backup and positions repeat. */
 export function revisionOf({ position, id }: Pick<StoredRecord, "position" | "id">): Revision {

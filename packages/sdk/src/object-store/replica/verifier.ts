@@ -1,11 +1,11 @@
 /** Asks whether the server still has a replica's state. */
 
-import { BackendError } from "../contract/index.ts";
-import { HistoryGuard, type Reader } from "./history-guard.ts";
-import { type CheckpointKey, commitKey, formatKey, Listing, prefixOf } from "./keys.ts";
+import { BackendError } from "../../contract/index.ts";
+import { HistoryGuard, type Reader } from "../client/history-guard.ts";
+import { type CheckpointKey, commitKey, formatKey, Listing, prefixOf } from "../layout/keys.ts";
 import type { LogState } from "./log-state.ts";
-import { decodeObject, type StoredObject } from "./object-codec.ts";
-import type { Requests } from "./requests.ts";
+import { decodeObject, type StoredObject } from "../layout/object-codec.ts";
+import type { Requests } from "../client/requests.ts";
 import { idOfStray } from "./strays.ts";
 
 /** What a Verifier uses of its Replica. */

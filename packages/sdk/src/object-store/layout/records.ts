@@ -2,9 +2,9 @@
 
 import { Buffer } from "node:buffer";
 import { randomBytes } from "node:crypto";
-import { withoutEffect } from "../backend/without-effect.ts";
-import { BackendError } from "../contract/index.ts";
-import { HistoryGuard, missingAfterCreate, type Reader } from "./history-guard.ts";
+import { withoutEffect } from "../../backend/without-effect.ts";
+import { BackendError } from "../../contract/index.ts";
+import { HistoryGuard, missingAfterCreate, type Reader } from "../client/history-guard.ts";
 import { partKey } from "./keys.ts";
 import {
   type Change,
@@ -14,7 +14,7 @@ import {
   sizeOf,
   type StoredObject,
 } from "./object-codec.ts";
-import type { Requests } from "./requests.ts";
+import type { Requests } from "../client/requests.ts";
 
 /** A commit or a checkpoint. */
 export interface StoredRecord {

@@ -1,11 +1,11 @@
 /** A gap is a missing commit before a later one. No write fills it, and no reader passes it. */
 
-import { BackendError } from "../contract/index.ts";
-import { HistoryGuard, type Reader } from "./history-guard.ts";
-import { commitKey, Listing } from "./keys.ts";
-import { decodeObject, type StoredObject } from "./object-codec.ts";
-import type { StoredRecord } from "./records.ts";
-import type { Requests } from "./requests.ts";
+import { BackendError } from "../../contract/index.ts";
+import { HistoryGuard, type Reader } from "../client/history-guard.ts";
+import { commitKey, Listing } from "../layout/keys.ts";
+import { decodeObject, type StoredObject } from "../layout/object-codec.ts";
+import type { StoredRecord } from "../layout/records.ts";
+import type { Requests } from "../client/requests.ts";
 import { idOfStray } from "./strays.ts";
 
 /**

@@ -1,6 +1,6 @@
 /** Keeps the objects of a lost history away from the server that has lost it. */
 
-import { BackendError } from "../contract/index.ts";
+import { BackendError } from "../../contract/index.ts";
 
 /** The requests that change nothing. A check makes one at a time. */
 export interface Reader {

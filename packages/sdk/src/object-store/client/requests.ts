@@ -1,10 +1,10 @@
 /** The four calls of the author's ObjectStore, with checks of their results. */
 
-import type { Clock } from "../backend/async/clock.ts";
-import { BackendError } from "../contract/index.ts";
-import { isBytes } from "../contract/is-bytes.ts";
+import type { Clock } from "../../backend/async/clock.ts";
+import { BackendError } from "../../contract/index.ts";
+import { isBytes } from "../../contract/is-bytes.ts";
 import type { HistoryGuard, Reader } from "./history-guard.ts";
-import type { ObjectStore } from "./object-store.ts";
+import type { ObjectStore } from "../object-store.ts";
 import { type Check, Sender } from "./sender.ts";
 
 /** A large transfer gets more time, at 100 kB per second. */

@@ -1,6 +1,6 @@
 /** Reads the errors of client libraries, which wrap the system's error in a few of their own. */
 
-import { BackendError, type Outcome } from "../contract/index.ts";
+import { BackendError, type Outcome } from "../../contract/index.ts";
 
 /** With these errors there is no server that could be throttling. */
 const unreachableCodes: ReadonlySet<string> = new Set(["ECONNREFUSED", "ENOTFOUND"]);

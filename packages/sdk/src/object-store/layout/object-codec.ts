@@ -2,7 +2,7 @@
 
 import { Buffer } from "node:buffer";
 import { createHash } from "node:crypto";
-import { BackendError, type ResourceRef, type Revision } from "../contract/index.ts";
+import { BackendError, type ResourceRef, type Revision } from "../../contract/index.ts";
 
 /** A put, or a removal if it has no envelope. */
 export interface Change {
