@@ -49,6 +49,7 @@ test("a freed number that a paused writer has used again is no rollback", async 
   history.bucket.objects.set(commitKey(2), late);
   await history.clock.move(10_000);
   expect(await namesIn(store)).toEqual(["a", "b"]);
+  expect(store.diagnostics().feed).not.toHaveProperty("rollbacks");
 });
 
 test("another history is noticed although only its checkpoint is left", async () => {
@@ -120,6 +121,12 @@ test("a checkpoint that is replaced after it was listed is no damage", async () 
   await history.compact();
   history.before(/get.*checkpoint/, replaceCheckpoint);
   expect(await namesIn(await history.open())).toHaveLength(3);
+});
+
+test("a clean-up keeps the previous checkpoint, which an open may be about to read", async () => {
+  const store = await history.open();
+  while (!history.sent.some((request) => request.startsWith("remove"))) await commit(store, 32);
+  expect(history.bucket.keys(/checkpoint/)).toHaveLength(2);
 });
 
 test("an open ends if every checkpoint is replaced before it is read", async () => {

@@ -6,7 +6,7 @@ import { beforeEach, expect, test } from "vitest";
 import { commitKey } from "../../src/object-store/layout/keys.ts";
 import { Gate } from "../backend/map-driver.ts";
 import { body, failure, settle } from "../backend/support.ts";
-import { commit, finish, History, largeSnapshot, namesIn } from "./history.ts";
+import { finish, History, largeSnapshot, namesIn } from "./history.ts";
 
 let history: History;
 /** Leaves only the resource `kept`, at position 1. */
@@ -35,11 +35,13 @@ test("a checkpoint is dropped if its handle has reloaded since it was planned", 
   const store = await history.open();
   const reloaded = new Gate();
   history.after(/^list$/, () => reloaded.passed);
-  await commit(store, 30);
+  // The first purge is due after twelve hours.
+  await history.clock.move(12 * 3_600_000);
   await rollBack();
   await failure(namesIn(store));
   reloaded.open();
-  await store.close();
+  await settle();
+  expect(store.diagnostics()["checkpointError"]).toBeNull();
   expect(await history.storedNames()).toEqual(["kept"]);
 });
 

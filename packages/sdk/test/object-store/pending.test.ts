@@ -54,6 +54,7 @@ test("a handle that has passed a stray commit keeps its state", async () => {
   await namesIn(store);
   await history.clock.move(10_000);
   expect(await namesIn(store)).toEqual(["a", "b"]);
+  expect(store.diagnostics().feed).not.toHaveProperty("rollbacks");
 });
 
 test("a handle that has passed a stray commit notices the loss of the one before it", async () => {

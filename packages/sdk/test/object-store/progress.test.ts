@@ -32,8 +32,8 @@ async function fill(count: number, bytes: number): Promise<void> {
 }
 
 describe("at five requests a second, without a burst", () => {
-  function open(options: Partial<ObjectStoreOptions> = {}) {
-    const count = rateLimiter(clock, { rate: 5, burst: 1 });
+  function open(options: Partial<ObjectStoreOptions> = {}, rate = 5) {
+    const count = rateLimiter(clock, { rate, burst: 1 });
     const network: Network = async (_, send) => {
       await sleep(10);
       count();
@@ -42,9 +42,9 @@ describe("at five requests a second, without a burst", () => {
     return finish(clock, bucket.open(network, { clock, pollMs: 1_000, ...options }));
   }
 
-  test("a store with a long log opens", async () => {
+  test("a store with a long log opens, even at one request a second", async () => {
     await fill(60, 2_000);
-    expect((await open()).resourceCount()).toBe(60);
+    expect((await open({}, 1)).resourceCount()).toBe(60);
   });
 
   test("writes and a checkpoint finish beside a reader that never pauses", async () => {

@@ -220,7 +220,7 @@ export class Replica {
   #takeNoteOf(listing: Listing): void {
     const { position } = this.state;
     if (!listing.hasFormat) {
-      // Whatever is stored here next is another history.
+      // Whatever is stored here next is another history. `refresh` would notice that too.
       if (position > 0) this.#startAgain();
       const reason = `the object ${formatKey} is not listed: the store was removed, or list returns wrong keys`;
       throw new BackendError("unavailable", reason);
@@ -266,6 +266,7 @@ export class Replica {
       return { ...stray, id: idOfStray(id, stray.id), changes: [] };
     const key = commitKey(position);
     const advice = `put back the right ${commitKey(position - 1)}, or to give up their writes, move ${key} and all later commits out of the store`;
+    // The state lacks the stray commit's writes. After the repair, `refresh` would notice that too.
     this.#startAgain();
     throw new BackendError(
       "corrupt",

@@ -94,6 +94,7 @@ export class Verifier {
     if (commit !== "missing" && idOfStray(this.#replica.state.idAt(position - 1), commit.id) === id)
       return await this.#keepsCommitAt(reader, position - 1);
     const { checkpoint, floor } = await listFrom(reader, position);
+    // Above the floor, another commit means another history. The checkpoint's ids would say so too.
     if (checkpoint === undefined || (commit !== "missing" && floor < position)) return false;
     return ((await idIn(checkpoint)) ?? id) === id;
   }
@@ -113,6 +114,7 @@ export class Verifier {
   /** Reads a record without its parts. */
   async #readHead(reader: Reader, key: string): Promise<StoredObject | "missing" | "damaged"> {
     const bytes = await reader.get(key).catch((error: unknown) => {
+      // The failure has also ended the epoch, so the next catch-up verifies the state in any case.
       this.#replica.hasFailed = true;
       throw error;
     });

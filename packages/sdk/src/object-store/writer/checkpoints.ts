@@ -43,6 +43,7 @@ export async function writeCheckpoint(
     failure = error;
   }
   // Another handle's checkpoint is as good. Its clean-up may have removed this one's parts.
+  // If there is none, the guard of the removal would refuse too, but name the wrong cause.
   if (!(await hasCheckpoint(requests, checkpoint.position, floor))) throw failure ?? notStored(key);
 }
 

@@ -104,6 +104,7 @@ export class Committer {
       const began = clock.now();
       const { state } = replica;
       // After a rollback, take a new id, because two histories must not share one at a position.
+      // A rollback seldom gets this far, as the driver refuses writes until the SDK has reloaded.
       if (state.position < lostAt) return;
       const batch = this.#takeBatch(state);
       if (batch.size === 0) return;
@@ -118,6 +119,7 @@ export class Committer {
         for (const write of batch.keys()) write.reject(error);
         throw error;
       });
+      // An acknowledged commit is never withdrawn. The catch-up that passed it settles it too.
       replica.pending.settle(commit.position);
       if (isCommitted) {
         const written = { position: BigInt(commit.position), revision: revisionOf(commit) };
