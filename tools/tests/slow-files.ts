@@ -200,6 +200,7 @@ const namesByFolder: Readonly<Record<string, readonly string[]>> = {
     "snapshot-hash",
     "unit-files",
     "units",
+    "watching-program",
   ],
   "packages/etcd-face/test": [
     "alerts",
@@ -217,6 +218,7 @@ const namesByFolder: Readonly<Record<string, readonly string[]>> = {
     "tls",
   ],
   "packages/faces/test": [
+    "busy-watch",
     "checked-front",
     "cluster",
     "conformance",
