@@ -67,11 +67,10 @@ export class StoreReader {
   }
 
   async latest(signal: AbortSignal): Promise<LogHead> {
-    const [row] = await this.#connection.query<HeadRow>(
-      `SELECT pg_is_in_recovery() AS standby, position, commit_id
-       FROM ${this.#schema}.engenho_stores WHERE store = $1`,
-      [this.#store],
-      { signal },
+    const sql = `SELECT pg_is_in_recovery() AS standby, position, commit_id
+       FROM ${this.#schema}.engenho_stores WHERE store = $1`;
+    const [row] = await this.#pageSize.measureLatency(() =>
+      this.#connection.query<HeadRow>(sql, [this.#store], { signal }),
     );
     return headOf(row);
   }

@@ -52,7 +52,7 @@ export function createSqlDriver(system: SqlSystem, settings: Settings, create: b
   async function latest(session: Session): Promise<LogHead> {
     await whole.checkAgain(session);
     const awaited = lostCommit;
-    if (awaited === undefined) return await readHead(session, store);
+    if (awaited === undefined) return await pageSize.measureLatency(() => readHead(session, store));
     const head = await awaitHead(session, store);
     if (lostCommit === awaited) lostCommit = undefined;
     return head;

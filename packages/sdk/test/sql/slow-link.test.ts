@@ -53,3 +53,38 @@ test("a handle whose link has become slow catches up without a reload", async ()
   expect(link.timeouts).toBe(1);
   expect(store.diagnostics()).not.toHaveProperty("feed.reloads");
 });
+
+/** Each reply takes 3 s, whatever its size. Counts the replies with manifests. */
+function makeBusy(server: SqliteServer): { pages: number } {
+  const replies = { pages: 0 };
+  let now = performance.now();
+  const clock = vi.spyOn(performance, "now").mockImplementation(() => now);
+  onTestFinished(() => clock.mockRestore());
+  server.intercept = (_, run) => {
+    const rows = run() as { envelope?: Uint8Array }[];
+    now += 3_000;
+    if (rows[0]?.envelope !== undefined) replies.pages++;
+    return rows;
+  };
+  return replies;
+}
+
+test("the pages of a load grow on a busy server", async () => {
+  const server = new SqliteServer();
+  await using writer = await server.open();
+  await fill(writer, "a");
+  const replies = makeBusy(server);
+  await using store = await server.open();
+  expect(store.resourceCount()).toBe(100);
+  expect(replies.pages).toBeLessThan(8);
+});
+
+test("the pages of the log grow on a server that has become busy", async () => {
+  const server = new SqliteServer();
+  await using writer = await server.open();
+  await using store = await server.open();
+  await fill(writer, "a");
+  const replies = makeBusy(server);
+  expect((await store.list("Job", undefined, "native")).items).toHaveLength(100);
+  expect(replies.pages).toBeLessThan(8);
+});

@@ -19,6 +19,8 @@ export class PageSize {
   readonly #maxBytes: number;
   readonly #clock: Pick<Clock, "now">;
   #bytes: number;
+  #latencyMs = 0;
+  #pagesInFlight = 0;
 
   constructor(maxBytes: number, clock: Pick<Clock, "now"> = systemClock) {
     this.#maxBytes = maxBytes;
@@ -31,18 +33,41 @@ export class PageSize {
     return this.#bytes;
   }
 
+  /**
+   * Reads a tiny reply, to learn how much of a page's time is not due to its size. Otherwise a busy
+   * server would look like a slow link, and get many small requests where it needs few large ones.
+   */
+  async measureLatency<Reply>(read: () => Promise<Reply>): Promise<Reply> {
+    // This reply may wait behind that page.
+    if (this.#pagesInFlight > 0) return await read();
+    const began = this.#clock.now();
+    const reply = await read();
+    this.#latencyMs = this.#clock.now() - began;
+    return reply;
+  }
+
   /** Reads a page, and learns the size of the next one from it. */
   async measure<Page>(read: () => Promise<Page>, bytesOf: (page: Page) => number): Promise<Page> {
     const began = this.#clock.now();
+    this.#pagesInFlight++;
     try {
       const page = await read();
-      const growth = Math.min(maxGrowth, pageMs / (this.#clock.now() - began));
+      const growth = this.#growthAfter(this.#clock.now() - began);
       const affordable = Math.floor(growth * bytesOf(page));
       this.#bytes = Math.min(Math.max(this.#bytes, affordable), this.#maxBytes);
       return page;
     } catch (error) {
       this.#bytes = 1;
       throw error;
+    } finally {
+      this.#pagesInFlight--;
     }
+  }
+
+  #growthAfter(elapsedMs: number): number {
+    const transferMs = Math.max(0, elapsedMs - this.#latencyMs);
+    // If the latency alone uses up a page's time, a smaller page would hardly arrive sooner.
+    const allowedMs = Math.max(pageMs - this.#latencyMs, this.#latencyMs / 2);
+    return Math.min(maxGrowth, allowedMs / transferMs);
   }
 }

@@ -42,3 +42,18 @@ test.for([100, 1])("a link that drops to %i kB/s costs one timeout, and recovers
   expect((await readAt(rate)).lastIndexOf("timeout")).toBe(0);
   expect((await readAt(100_000)).at(-1)).toBe(maxBytes);
 });
+
+test("a reply that has waited behind a page does not count as latency", async () => {
+  let now = 0;
+  const pageSize = new PageSize(maxBytes, { now: () => now });
+  const { bytes } = pageSize;
+  async function read(): Promise<number> {
+    await Promise.resolve();
+    now += 2_500;
+    return bytes;
+  }
+  const page = pageSize.measure(read, Number);
+  await pageSize.measureLatency(() => page);
+  await pageSize.measure(read, Number);
+  expect(pageSize.bytes).toBe(bytes);
+});
