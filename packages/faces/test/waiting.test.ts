@@ -67,6 +67,21 @@ test("a restore that was accepted before close completes", async () => {
   expect(store.resourceCount()).toBe(1);
 });
 
+test("a restore that close cuts short has an unknown outcome", async () => {
+  const part = await memory("part");
+  const { promise: checked, resolve: answer } = Promise.withResolvers<readonly string[]>();
+  const store = await mix({
+    routes: [{ namespaces: ["a"], backend: await memory("first") }],
+    otherwise: wrapBackend(part, { validateRestore: () => checked }),
+  });
+  const restoring = failureOf(store.restore(await part.snapshot()));
+  const closing = store.close();
+  await vi.advanceTimersByTimeAsync(10_000);
+  await closing;
+  answer([]);
+  expect(await restoring).toMatchObject({ code: "closed", outcome: "unknown" });
+});
+
 test("overlapping restores cause one reset, and the last one wins", async () => {
   const part = await memory("part");
   const steps = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
