@@ -7,6 +7,11 @@ import { describe, expect, onTestFinished, test } from "vitest";
 import { Federation, mix } from "../src/index.ts";
 import { manifest, memory, upToBookmark } from "./support.ts";
 
+const isSoak = process.env["SOAK"] === "true";
+const numRuns = isSoak ? 100 : 8;
+const firstSeed = Number(process.env["SEED"]);
+const seeds = Array.from({ length: isSoak ? 9 : 1 }, (_, index) => firstSeed + index);
+
 const namespaces = ["a", "b", "c"];
 
 async function part(): Promise<StoreBackend> {
@@ -58,36 +63,38 @@ describe.each(Object.entries(stores))("%s", (_, open) => {
     return { store, events, write };
   }
 
-  test("a reader twice as fast as the writer gets every resource and change", async () => {
-    const runs = fc.record({
-      sizes: fc.array(fc.nat(150), { minLength: 3, maxLength: 3 }),
-      bufferLimit: fc.integer({ min: 8, max: 32 }),
-      busy: fc.subarray(namespaces, { minLength: 1 }),
-      burst: fc.integer({ min: 1, max: 8 }),
-    });
-    const property = fc.asyncProperty(runs, async ({ sizes, bufferLimit, busy, burst }) => {
-      const { store, events, write } = await watchPods(sizes, bufferLimit);
-      const size = sizes.reduce((sum, one) => sum + one);
-      const copy = new Map<string, string>();
-      // The writer goes on until the reader has caught up with it.
-      for (let read = 1, due = size + 1; read <= due; read++) {
-        const event = (await events.next()).value as WatchEvent;
-        expect(event.type).not.toBe("reset");
-        expect(event.type === "bookmark").toBe(read === size + 1);
-        if (event.type === "deleted") copy.delete(referenceKey(event.resource.ref));
-        else if ("resource" in event)
-          copy.set(referenceKey(event.resource.ref), event.resource.revision);
-        if (read % (2 * burst) !== 0) continue;
-        await write(burst, busy);
-        due += burst;
-      }
-      const list = await store.list("Pod", undefined, "json");
-      const items = "items" in list ? list.items : list;
-      expect(copy).toEqual(new Map(items.map((one) => [referenceKey(one.ref), one.revision])));
-    });
-    const numRuns = process.env["SOAK"] === "true" ? 900 : 8;
-    await fc.assert(property, { seed: Number(process.env["SEED"]), numRuns, endOnFailure: true });
-  });
+  test.each(seeds)(
+    "a reader twice as fast as the writer gets everything (seed %i)",
+    async (seed) => {
+      const runs = fc.record({
+        sizes: fc.array(fc.nat(150), { minLength: 3, maxLength: 3 }),
+        bufferLimit: fc.integer({ min: 8, max: 32 }),
+        busy: fc.subarray(namespaces, { minLength: 1 }),
+        burst: fc.integer({ min: 1, max: 8 }),
+      });
+      const property = fc.asyncProperty(runs, async ({ sizes, bufferLimit, busy, burst }) => {
+        const { store, events, write } = await watchPods(sizes, bufferLimit);
+        const size = sizes.reduce((sum, one) => sum + one);
+        const copy = new Map<string, string>();
+        // The writer goes on until the reader has caught up with it.
+        for (let read = 1, due = size + 1; read <= due; read++) {
+          const event = (await events.next()).value as WatchEvent;
+          expect(event.type).not.toBe("reset");
+          expect(event.type === "bookmark").toBe(read === size + 1);
+          if (event.type === "deleted") copy.delete(referenceKey(event.resource.ref));
+          else if ("resource" in event)
+            copy.set(referenceKey(event.resource.ref), event.resource.revision);
+          if (read % (2 * burst) !== 0) continue;
+          await write(burst, busy);
+          due += burst;
+        }
+        const list = await store.list("Pod", undefined, "json");
+        const items = "items" in list ? list.items : list;
+        expect(copy).toEqual(new Map(items.map((one) => [referenceKey(one.ref), one.revision])));
+      });
+      await fc.assert(property, { seed, numRuns, endOnFailure: true });
+    },
+  );
 
   test.each([
     { when: "before the state", reads: 0 },
