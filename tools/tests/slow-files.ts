@@ -170,6 +170,7 @@ const namesByFolder: Readonly<Record<string, readonly string[]>> = {
     "kubeadm",
     "kubernetes-storage",
     "mix/copies",
+    "mix/failovers",
     "mix/fence",
     "mix/model",
     "mix/moves",

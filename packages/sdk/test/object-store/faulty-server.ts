@@ -16,6 +16,8 @@ export interface Faults {
   /** The share of calls that lose their request or their reply. */
   readonly loss: number;
   readonly failovers: number;
+  /** The number of changes after which the first failover comes at the latest, up to 40. */
+  readonly firstFailoverBy?: number;
   /** The share of creates and removes after which the caller's process dies. */
   readonly deaths: number;
 }
@@ -127,7 +129,8 @@ export class FaultyServer {
   #change<T>(key: string, send: () => T): T {
     if (this.#mayFailOver) {
       this.#past = [...this.#past.slice(-39), new Map(this.bucket.objects)];
-      const isOverdue = this.failovers === 0 && this.#past.length === 40;
+      const isOverdue =
+        this.failovers === 0 && this.#past.length === (this.faults?.firstFailoverBy ?? 40);
       // Records in parts and clean-ups are rare, and have the most steps to interrupt.
       if (isOverdue || this.#random.chance(/part|checkpoint/.test(key) ? 0.06 : 0.015))
         this.clock.setTimeout(() => this.#failOver(), 1 + this.#random.below(20));

@@ -76,7 +76,7 @@ describe.for(["compact", "purge", "length"] as const)("with clean-ups by %s", (c
 // Such a run ends only when every client has had enough writes acknowledged.
 describe.for([
   { limit: "throttled", writesPerClient: 10 },
-  { limit: "slow", writesPerClient: 3 },
+  { limit: "slow", writesPerClient: 3, firstFailoverBy: 8 },
 ] as const)("on a server that stays $limit", (trouble) => {
   const scenario = { ...failing, ...trouble, cleanUp: "purge" } as const;
   const fewSeeds = seeds.slice(0, count / 2);
