@@ -118,3 +118,13 @@ test("no commit rests on a part whose key holds other bytes", async () => {
   await failure(store.restore(largeSnapshot));
   expect(await history.storedNames()).toEqual(["kept", "lost"]);
 });
+
+test("while only writes are refused, no pause separates a removal from its check", async () => {
+  const store = await history.open({ purge: true });
+  const loseCheckpoint = history.backUp();
+  for (let attempt = 1; attempt < 4; attempt++) history.fail(/remove/);
+  // No request is in flight at this failover, so none fails.
+  history.fail(/remove/, () => history.clock.setTimeout(() => void loseCheckpoint(), 50));
+  await Promise.allSettled([finish(history.clock, store.close())]);
+  expect(await history.storedNames()).toEqual(["kept", "lost"]);
+});

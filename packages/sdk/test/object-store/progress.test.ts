@@ -5,7 +5,7 @@ import { createObjectStoreBackend, type ObjectStoreOptions } from "@engenho/sdk/
 import { ManualClock } from "@engenho/testbed";
 import { beforeEach, describe, expect, test } from "vitest";
 import { body, failure, ref } from "../backend/support.ts";
-import { commit, finish, namesIn } from "./history.ts";
+import { commit, finish, largeSnapshot, namesIn } from "./history.ts";
 import { rateLimiter, SlowLink } from "./limits.ts";
 import { firstSeed, seedRandomness } from "./seeded.ts";
 import { type Network, SimulatedBucket } from "./simulated-bucket.ts";
@@ -32,10 +32,10 @@ async function fill(count: number, bytes: number): Promise<void> {
 }
 
 describe("at five requests a second, without a burst", () => {
-  function open(options: Partial<ObjectStoreOptions> = {}, rate = 5) {
+  function open(options: Partial<ObjectStoreOptions> = {}, { rate = 5, delayMs = 10 } = {}) {
     const count = rateLimiter(clock, { rate, burst: 1 });
     const network: Network = async (_, send) => {
-      await sleep(10);
+      await sleep(delayMs);
       count();
       return send();
     };
@@ -44,7 +44,7 @@ describe("at five requests a second, without a burst", () => {
 
   test("a store with a long log opens, even at one request a second", async () => {
     await fill(60, 2_000);
-    expect((await open({}, 1)).resourceCount()).toBe(60);
+    expect((await open({}, { rate: 1 })).resourceCount()).toBe(60);
   });
 
   test("writes and a checkpoint finish beside a reader that never pauses", async () => {
@@ -56,6 +56,15 @@ describe("at five requests a second, without a burst", () => {
     };
     await finish(clock, Promise.all([read(), commit(store, 10).finally(() => (isDone = true))]));
     expect(bucket.keys(/checkpoint/)).toHaveLength(1);
+  });
+
+  test("a write finishes although the round trip lets every check through", async () => {
+    await fill(1, 1);
+    const store = await open({ pollMs: Infinity }, { delayMs: 150 });
+    await clock.move(1_000);
+    // The read takes the one free request.
+    const write = namesIn(store).then(() => store.apply("native", body("a")));
+    expect((await finish(clock, write)).operation).toBe("created");
   });
 
   test("a restore and a purge finish, although their checks take several requests", async () => {
@@ -131,20 +140,28 @@ describe("at 100 kB a second", () => {
   });
 });
 
+const fail = () => Promise.reject(new Error("503"));
+const hang = () => new Promise<never>(() => {});
+
+// A part has no guard whose check could show that reads still work.
 test.for([
-  { fault: "fails", answer: () => Promise.reject(new Error("503")) },
-  { fault: "hangs", answer: () => new Promise<never>(() => {}) },
-])("reads go on while every commit $fault", async ({ answer }) => {
+  { object: "commit", fault: "fails", answer: fail, feedTimeoutMs: 1 },
+  { object: "commit", fault: "hangs", answer: hang, feedTimeoutMs: 1 },
+  { object: "part", fault: "fails", answer: fail, feedTimeoutMs: 2_500 },
+  { object: "part", fault: "hangs", answer: hang, feedTimeoutMs: 2_500 },
+])("reads go on while a $object always $fault", async ({ object, answer, feedTimeoutMs }) => {
+  bucket.maxObjectBytes = 65_536;
+  const pattern = object === "part" ? /part.*-0$/ : /commit/;
   const network: Network = async ({ method, key }, send) =>
-    method === "create" && key.endsWith("commit") ? answer() : send();
-  const store = await bucket.open(network, { clock, feedTimeoutMs: 2_500 });
+    method === "create" && pattern.test(key) ? answer() : send();
+  const store = await bucket.open(network, { clock, feedTimeoutMs });
   let isDone = false;
-  const write = failure(store.apply("native", body("a"))).finally(() => (isDone = true));
+  const write = failure(store.restore(largeSnapshot)).finally(() => (isDone = true));
   const read = async () => {
     while (!isDone) await Promise.all([namesIn(store), sleep(200)]);
   };
   await finish(clock, read());
-  expect((await write).outcome).toBe("unknown");
+  expect((await write).retryable).toBe(true);
 });
 
 test("on a server that falls silent, queued calls give up with the first", async () => {

@@ -25,8 +25,8 @@ const laterTimeoutMs = 60_000;
 const pausesMs = [0, 0, 20, 160, 400, 800, 1_600, 3_200];
 
 /**
- * The handle is silent for at most this much of a pause. That bounds the delay of its other calls,
- * and the age of a guard's check. It also sets the lowest rate limit: one request in this time.
+ * The handle is silent for at most this much of a pause. Its other calls can pass during the rest,
+ * and a guard's check is never older. It also sets the lowest rate limit: one request in this time.
  */
 const longestSilenceMs = 1_000;
 
@@ -40,6 +40,12 @@ const attemptsIfDown = 4;
 /** A check takes a few requests, so even a lossy network soon allows one without a failure. */
 const maxChecks = 16;
 
+/**
+ * A rate limit may admit each check, and refuse the call right after it. This attempt checks twice
+ * in a row, so that such a limit refuses a read too.
+ */
+const probingAttempt = 5;
+
 /** How long `close` lets aborted calls finish, in milliseconds. */
 const lastCallsMs = 1_000;
 
@@ -48,9 +54,11 @@ export interface Check {
   /** That of the guarded call, if there is one. */
   readonly ticket?: Ticket;
   /** The pause after each answer, since that may have taken the server's only free request. */
-  readonly pauseMs: number;
+  pauseMs: number;
   /** The epoch of the first attempt that was answered. Those that failed before it read nothing. */
-  epoch?: number;
+  epoch?: number | undefined;
+  /** Whether one of its reads has failed, so that the server may be throttling. */
+  hasFailed?: boolean;
 }
 
 /** One call of the author's client. */
@@ -66,6 +74,14 @@ export interface Call<T> {
   readonly check?: Check | undefined;
 }
 
+/** How far a guarded call has got. */
+interface Round {
+  readonly attempt: number;
+  readonly silenceMs: number;
+  /** How many checks of this attempt a failure has voided. They lengthen the pause too. */
+  readonly voided: number;
+}
+
 export class Sender {
   /** See `Requests.epoch`. */
   epoch = 0;
@@ -74,8 +90,8 @@ export class Sender {
   readonly #readerFor: (check: Check) => Reader;
   readonly #closing = new AbortController();
   readonly #inFlight = new CallsInFlight();
-  /** The `extraMs` of all attempts in flight. They share one link, so each may need all of it. */
-  #extraMs = 0;
+  /** The calls in flight. On one connection, a small one waits behind a large one. */
+  readonly #calls = new Set<Call<unknown>>();
   #answeredAt = -Infinity;
   /** Whether a call has succeeded since the last one that was denied. */
   #isLoggedIn = false;
@@ -116,6 +132,7 @@ export class Sender {
     const { guard } = call;
     const clock = this.#clock;
     const label = `${call.method}(${call.argument})`;
+    const check = { ticket, pauseMs: 0, hasFailed: false };
     let failure: BackendError | undefined;
     let outcome: Outcome = "none";
     // A login that has worked may have expired, and the next attempt logs in again.
@@ -124,8 +141,10 @@ export class Sender {
     for (const [attempt, longestMs] of pausesMs.entries()) {
       if (attempt >= leastAttempts && clock.now() > deadline) break;
       if (attempt >= attemptsIfDown && isUnreachable(failure)) break;
-      const isQueued = longestMs > 0;
-      const silenceMs = isQueued ? await this.#enqueue(ticket, longestMs) : 0;
+      // A server that refuses only writes may be about to fail over. The pause must then come
+      // before the check, and need not hold back reads.
+      const isQueued = longestMs > 0 && (guard === undefined || check.hasFailed);
+      const silenceMs = longestMs > 0 ? await this.#beginPause(ticket, longestMs, isQueued) : 0;
       const readyAt = clock.now();
       if (!this.queue.admits(ticket)) {
         await this.queue.untilAdmitted(ticket);
@@ -135,8 +154,8 @@ export class Sender {
       if (guard === undefined && silenceMs > 0) await this.pause(silenceMs);
       try {
         // Nothing may be awaited between the last comparison and the attempt.
-        for (let checks = 0; guard !== undefined && guard.epoch !== this.epoch; checks++)
-          await this.#check(guard, ticket, silenceMs, checks);
+        for (let voided = 0; guard !== undefined && guard.epoch !== this.epoch; voided++)
+          await this.#check(guard, check, { attempt, silenceMs, voided });
       } catch (error) {
         throw failureOf(error, label, outcome);
       }
@@ -159,43 +178,46 @@ export class Sender {
   }
 
   /** Begins a pause, and returns the rest of it, which the call takes once it is admitted. */
-  async #enqueue(ticket: Ticket, longestMs: number): Promise<number> {
+  async #beginPause(ticket: Ticket, longestMs: number, isQueued: boolean): Promise<number> {
     const pauseMs = Math.ceil(longestMs * (1 - Math.random() / 2));
-    const silenceMs = Math.min(pauseMs, longestSilenceMs);
+    const silenceMs = isQueued ? Math.min(pauseMs, longestSilenceMs) : 0;
     if (pauseMs > silenceMs) {
       this.queue.leave(ticket);
       await this.pause(pauseMs - silenceMs);
     }
-    this.queue.join(ticket);
+    if (isQueued) this.queue.join(ticket);
     return silenceMs;
   }
 
-  /** @param voided How many checks a failure has voided. They count like failed attempts. */
   async #check(
     guard: HistoryGuard,
-    ticket: Ticket,
-    silenceMs: number,
-    voided: number,
+    check: Check & { readonly ticket: Ticket },
+    { attempt, silenceMs, voided }: Round,
   ): Promise<void> {
     if (voided === maxChecks)
       throw new BackendError("unavailable", "too many requests fail: check the network, and retry");
     const pauseMs = Math.min(silenceMs + (pausesMs[voided] ?? Infinity), longestSilenceMs);
-    if (pauseMs > 0) this.queue.join(ticket);
-    const check: Check = { ticket, pauseMs };
-    await guard.check(this.#readerFor(check));
+    if (pauseMs > 0) this.queue.join(check.ticket);
+    check.pauseMs = check.hasFailed ? pauseMs : 0;
+    check.epoch = undefined;
+    const reader = this.#readerFor(check);
+    await guard.check(reader);
+    if (attempt === probingAttempt && !check.hasFailed) await guard.check(reader);
     guard.epoch = check.epoch ?? this.epoch;
   }
 
-  async #attempt<T>({ method, run, extraMs = 0, check }: Call<T>, timeoutMs: number): Promise<T> {
+  async #attempt<T>(call: Call<T>, timeoutMs: number): Promise<T> {
     const { epoch } = this;
-    this.#extraMs += Math.ceil(extraMs);
+    const { method, run, check } = call;
+    this.#calls.add(call);
+    const extraMs = Math.max(...Array.from(this.#calls, (one) => one.extraMs ?? 0));
     try {
       const result = await boundedCall(
         (signal) => this.#inFlight.add(Promise.resolve(run(signal))),
         {
           name: method,
           clock: this.#clock,
-          timeoutMs: timeoutMs + this.#extraMs,
+          timeoutMs: timeoutMs + Math.ceil(extraMs),
           until: this.#closing.signal,
         },
       );
@@ -205,9 +227,10 @@ export class Sender {
       return result;
     } catch (error) {
       this.epoch++;
+      if (check !== undefined) check.hasFailed = true;
       throw error;
     } finally {
-      this.#extraMs -= Math.ceil(extraMs);
+      this.#calls.delete(call);
     }
   }
 }
