@@ -6,7 +6,7 @@ import { type AddressInfo, connect, type Socket } from "node:net";
 import { text } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
 import { runInThisContext } from "node:vm";
-import { BackendError } from "@engenho/sdk";
+import { BackendError, encodeSnapshot, wrapBackend } from "@engenho/sdk";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { assert } from "../src/checks/assertions.ts";
 import { requirements as wholeSuite, runSuite, type Subject } from "../src/index.ts";
@@ -286,3 +286,25 @@ test("a failure that passes alone still counts, and its command repeats the whol
   expect(page).toContain("a race, or interference between stores");
   expect(page).toContain("`conformance s.ts --filter T- --workers 1 --seed 1`");
 });
+
+test.each([
+  ["unknown", "passed"],
+  ["none", "failed"],
+] as const)(
+  "a restore that close cuts short with the outcome %s has %s",
+  async (outcome, status) => {
+    const remote = remoteSubject();
+    const open: Subject["open"] = async (context) => {
+      const inner = await remote.open(context);
+      return wrapBackend(inner, {
+        // Like a restore that is not atomic, and has got only as far as emptying the store.
+        async restore() {
+          await inner.restore(encodeSnapshot([]));
+          throw new BackendError("closed", "close has reached its time limit", { outcome });
+        },
+      });
+    };
+    const report = await runAll(wholeSuite, { ...remote, open }, { filter: "CORE-006" });
+    expect(report.requirements).toMatchObject([{ status }]);
+  },
+);

@@ -1,6 +1,6 @@
 /** CORE-001 to CORE-008: opening, isolation and closing. */
 
-import { type BackendError, encodeSnapshot, type StoreBackend } from "@engenho/sdk";
+import { BackendError, encodeSnapshot, type StoreBackend } from "@engenho/sdk";
 import { convertDiagnostics } from "@engenho/sdk/internal";
 import {
   assert,
@@ -189,14 +189,19 @@ async function closeWaitsForWrites(context: Context): Promise<void> {
   const names = Array.from({ length }, (_, i) => `accepted-${i}`);
   for (const store of [context, await context.openAnother()]) {
     const writes = names.map((name) => applyNamed(store.backend, name));
-    await closeDuring(store, writes, store === context);
+    await assertKept(store, await closeDuring(store, writes, store === context));
   }
   if (!restores(context.capabilities)) return;
   const other = await context.openAnother();
   const manifests = names.map((name) => fixturesOf(other.backend).manifest({ name }));
   const first = applyNamed(other.backend, "accepted-0");
   const restoring = other.backend.restore(encodeSnapshot(manifests.map(snapshotEntry)));
-  await closeDuring(other, [first, restoring.then(() => manifests.at(-1) ?? first)]);
+  const writes = [first, restoring.then(() => manifests.at(-1) ?? first)];
+  const answers = await closeDuring(other, writes);
+  // A restore need not be atomic, so one that `close` has cut short may have to be repeated first.
+  const error = (await rejection(restoring))?.value;
+  const isCutShort = BackendError.is(error, "closed") && error.outcome === "unknown";
+  if (!isCutShort) await assertKept(other, answers);
 }
 
 /**
@@ -207,7 +212,7 @@ async function closeDuring(
   store: Instance,
   writes: readonly Promise<Manifest>[],
   isAtOnce = false,
-): Promise<void> {
+): Promise<readonly PromiseSettledResult<Manifest>[]> {
   const { backend } = store;
   const settled = Promise.allSettled(writes);
   // Abort the last call in the queue. `close` must still wait for the calls before it.
@@ -230,9 +235,17 @@ async function closeDuring(
       `close rejected ${dropped} of ${writes.length} accepted writes instead of completing them`,
     );
   }
-  const reopened = backend.capabilities.durability === "none" ? undefined : await store.reopen();
+  return answers;
+}
+
+async function assertKept(
+  store: Instance,
+  answers: readonly PromiseSettledResult<Manifest>[],
+): Promise<void> {
+  if (store.backend.capabilities.durability === "none") return;
+  const reopened = await store.reopen();
   for (const answer of answers)
-    if (answer.status === "fulfilled" && reopened !== undefined) {
+    if (answer.status === "fulfilled") {
       const { ref, format } = answer.value;
       await assertResolves(
         reopened.get(ref, format),
