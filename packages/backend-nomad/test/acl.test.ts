@@ -19,7 +19,10 @@ describe.skipIf(server === undefined)("ACLs", () => {
     expect(String(error)).not.toContain(token);
   });
 
-  test("a mix passes the suite, and needs a management token only if checks write jobs", async () => {
+  // Two runs of the suite, which has its own limits. Only a command that hangs reaches this one.
+  const timeout = 600_000;
+
+  test("a mix needs a management token only if checks write jobs", { timeout }, async () => {
     const box = await sandbox();
     const route = { kinds: ["Job"], store: `nomad://${new URL(box.cluster.address).host}` };
     const all = await suiteOnMix(route, { NOMAD_TOKEN: box.cluster.managementToken });
