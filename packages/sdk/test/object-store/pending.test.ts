@@ -47,6 +47,26 @@ test("a commit stays if another depends on it by way of a stray one", async () =
   expect(await history.storedNames()).toEqual(["a", "b", "c"]);
 });
 
+test("a stray commit is taken back if it has made another writer take back its own", async () => {
+  const writeStray = await staleWrite();
+  history.after(/create 2.commit/, writeStray);
+  await failure(store.apply("native", body("b")));
+  await settle();
+  await writeStray();
+  expect(await history.storedNames()).toEqual(["a"]);
+});
+
+test("a stray commit stays behind a gap once the log has gone on", async () => {
+  const writeStray = await staleWrite();
+  await history.write("b");
+  await writeStray();
+  await history.write("c");
+  lose(2);
+  const damaged = history.bucket.keys();
+  await writeStray();
+  expect(history.bucket.keys()).toEqual(damaged);
+});
+
 test("a handle that has passed a stray commit keeps its state", async () => {
   const writeStray = await staleWrite();
   await history.write("b");

@@ -9,6 +9,8 @@ import type { Requests } from "../client/requests.ts";
 export class PendingCommit {
   readonly #requests: Requests;
   #commit: StoredRecord | undefined;
+  /** This handle's last commit that the state has passed as a stray one. */
+  #stray: StoredRecord | undefined;
 
   constructor(requests: Requests) {
     this.#requests = requests;
@@ -40,6 +42,20 @@ export class PendingCommit {
     if (index >= 0 && history.at(-1) !== previous.id) return false;
     const next = commits[index + 1];
     return next === undefined ? endsInDamage : next.history.at(-1) !== id;
+  }
+
+  /** The state has passed a stray commit of any handle. */
+  noteStray(commit: StoredRecord): void {
+    if (commit.id === this.#commit?.id) this.#stray = { ...commit, changes: [] };
+  }
+
+  /**
+   * Removes this handle's stray commit if it is the last of the log, and a gap has opened before
+   * it. To the writer of the commit before, it looks as if that one had filled a gap.
+   */
+  async withdrawStray(last: number): Promise<boolean> {
+    if (this.#stray?.position !== last) return false;
+    return await removeFromGap(this.#requests, this.#stray, true);
   }
 
   /** Removes the commit if it lies in a gap or behind one, and returns whether it did. */

@@ -182,7 +182,7 @@ export class Replica {
       }
       if (!checkpoint && this.#apply(fetched.commits) && fetched.damage !== undefined) {
         const damage = this.#lastingDamage(fetched, listing);
-        if (damage !== undefined) throw damage;
+        if (damage !== undefined && !(await this.pending.withdrawStray(listing.last))) throw damage;
         target = undefined;
         restarts++;
       }
@@ -249,6 +249,7 @@ export class Replica {
       const follows = stored.history.at(-1) === this.state.id;
       if (!follows && stored !== commits[0]) return false;
       const commit = follows ? stored : this.#inPlaceOfStray(stored);
+      if (!follows) this.pending.noteStray(stored);
       if (!follows) this.lastStray = commit.position;
       // The commit before it has been put back.
       else if (this.lastStray === commit.position) this.lastStray = undefined;
