@@ -117,7 +117,10 @@ async function tightestLimit(connection: Connection): Promise<ConnectionLimit | 
     `WITH others AS (SELECT * FROM pg_stat_activity WHERE datid IS NOT NULL AND pid <> pg_backend_pid())
      SELECT name, (most - used)::integer AS free FROM pg_roles r, pg_database d, LATERAL (VALUES
        ('max_connections', current_setting('max_connections')::integer, (SELECT count(*) FROM others) +
-         CASE WHEN rolsuper THEN 0 ELSE current_setting('superuser_reserved_connections')::integer END),
+         CASE WHEN rolsuper THEN 0 ELSE current_setting('superuser_reserved_connections')::integer END +
+         -- This role and its setting exist from version 16.
+         (SELECT coalesce(max(current_setting('reserved_connections', true)::integer), 0) FROM pg_roles p
+          WHERE p.rolname = 'pg_use_reserved_connections' AND NOT pg_has_role(r.oid, p.oid, 'USAGE'))),
        ('the role''s CONNECTION LIMIT', rolconnlimit, (SELECT count(*) FROM others WHERE usesysid = r.oid)),
        ('the database''s CONNECTION LIMIT', datconnlimit, (SELECT count(*) FROM others WHERE datid = d.oid))
      ) AS limits (name, most, used)

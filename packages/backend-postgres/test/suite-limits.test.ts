@@ -28,4 +28,12 @@ test.skipIf(server === undefined)("only a limit that is too low for the run stop
   expect(await obstacleAt(address, "not_found", "53300")).toBeUndefined();
   expect(await obstacleAt(address, "unavailable", "23505")).toBeUndefined();
   expect(await obstacleAt(database.address, "unavailable", "53300")).toBeUndefined();
+
+  await database.sql("ALTER ROLE shop CONNECTION LIMIT -1");
+  const most = Number.parseInt(await database.sql("SHOW max_connections"));
+  await database.sql(`ALTER SYSTEM SET reserved_connections = ${most - 10}`);
+  await database.restart();
+  expect(await obstacleAt(address, "unavailable", "53300")).toMatch(/^max_connections leaves/);
+  await database.sql("GRANT pg_use_reserved_connections TO shop");
+  expect(await obstacleAt(address, "unavailable", "53300")).toBeUndefined();
 });

@@ -4,7 +4,15 @@
  */
 
 import { once } from "node:events";
-import { newestEtcd, oldestEtcd, oldestEtcd36, serverForTests } from "@engenho/testbed";
+import {
+  findServer,
+  newestEtcd,
+  oldestEtcd,
+  oldestEtcd36,
+  serverForTests,
+  startEtcd,
+  suiteByAddress,
+} from "@engenho/testbed";
 import { describe, expect, test } from "vitest";
 import { configMap, contentOf, failureOf, gateway, open, startCluster } from "./support.ts";
 
@@ -78,4 +86,13 @@ describe.skipIf(!isCi).each([
       expect(error).toMatchObject({ code: "permission_denied" });
     expect(await contentOf(store)).toEqual({ a: "1", b: "1" });
   });
+});
+
+test.skipIf(oldest === undefined)("a run that fills an etcd of unknown quota stops", async () => {
+  const flags = ["--quota-backend-bytes", "4000000"];
+  await using cluster = await startEtcd({ server: await findServer(oldestEtcd), flags });
+  const address = `etcd://${new URL(cluster.endpoints[0] ?? "").host}/shop`;
+  const { status, output } = await suiteByAddress(address, ["--filter", "CORE-117,CORE-119"]);
+  expect(status, output).toBe(2);
+  expect(output).toContain("disarm the alarm");
 });
