@@ -1,6 +1,7 @@
 /** What the suite accepts from a plugin of `createObjectStorePlugin`, and what it warns of. */
 
 import { EventEmitter, on } from "node:events";
+import { setTimeout as sleep } from "node:timers/promises";
 import { BackendError } from "@engenho/sdk";
 import { expect, onTestFinished, test } from "vitest";
 import { objectPlugin } from "../mutants/subjects/object-plugin.ts";
@@ -8,8 +9,12 @@ import { remoteSubject } from "../mutants/subjects/remote/subject.ts";
 import { type RequirementReport, requirements, type Subject } from "../src/index.ts";
 import { runAll } from "./support/fake-backend.ts";
 
-async function resultOf(id: string, subject: Subject): Promise<RequirementReport | undefined> {
-  const options = { ids: [id], thoroughSeconds: 0.3, timeoutMs: 30_000 };
+async function resultOf(
+  id: string,
+  subject: Subject,
+  timeoutMs = 30_000,
+): Promise<RequirementReport | undefined> {
+  const options = { ids: [id], thoroughSeconds: 0.3, timeoutMs };
   return (await runAll(requirements, subject, options)).requirements[0];
 }
 
@@ -41,11 +46,54 @@ test.each([
   const subject = objectPlugin((inner) => ({
     create: (key, bytes, signal) =>
       inner.create(key, bytes, signal).finally(() => server.emit("created")),
-    watch: (signal) => on(server, event, { signal }),
+    async *watch(signal) {
+      const events = on(server, event, { signal });
+      yield "the server's confirmation";
+      yield* events;
+    },
   }));
   const result = await resultOf("CORE-123", subject);
   expect(result).toMatchObject({ status: "passed" });
   expect(result?.warnings).toEqual(warnings);
+});
+
+test("a watch may leave out its own client's writes", async () => {
+  const server = new EventEmitter();
+  const subject = objectPlugin((inner) => ({
+    create: (key, bytes, signal) =>
+      inner.create(key, bytes, signal).finally(() => server.emit("created", inner)),
+    async *watch(signal) {
+      for await (const [client] of on(server, "created", { signal })) if (client !== inner) yield;
+    },
+  }));
+  const result = await resultOf("CORE-123", subject);
+  expect([result?.status, result?.warnings]).toEqual(["passed", undefined]);
+});
+
+test.concurrent.for([
+  { hangs: "remove", expected: { status: "failed", failureKind: "assertion" } },
+  { hangs: "the server", expected: { status: "skipped", notJudged: true } },
+])("a clean-up that hangs excuses only the server ($hangs)", async ({ hangs, expected }) => {
+  const stuck = new Set<string>();
+  const never = new Promise<never>(() => {});
+  const subject = objectPlugin((inner, store) => ({
+    list: (after, signal) =>
+      hangs === "the server" && stuck.has(store) ? never : inner.list(after, signal),
+    remove(keys, signal) {
+      if (keys.includes("0-test.missing")) stuck.add(store);
+      return stuck.has(store) ? never : inner.remove(keys, signal);
+    },
+  }));
+  expect(await resultOf("CORE-123", subject, 2_000)).toMatchObject(expected);
+});
+
+test.concurrent("a slow remove may outlast the time limit while keys keep going", async () => {
+  const subject = objectPlugin((inner) => ({
+    async remove(keys, signal) {
+      for (const key of keys) await inner.remove([await sleep(100, key)], signal);
+    },
+  }));
+  expect(await resultOf("CORE-123", subject, 2_000)).toMatchObject({ status: "passed" });
 });
 
 test("a connection needs to support only one subscription", async () => {

@@ -1,5 +1,6 @@
 /** Mutants of a plugin that `createObjectStorePlugin` makes. */
 
+import { aborted } from "node:util";
 import type { Mutant } from "../mutant.ts";
 import { objectPlugin } from "../subjects/object-plugin.ts";
 
@@ -30,6 +31,36 @@ export const objectPluginMutants: readonly Mutant[] = [
         list(after) {
           reached();
           return inner.list(after, new AbortController().signal);
+        },
+      })),
+  },
+  {
+    id: "get-without-signal",
+    title: "does not pass the signal of a get to fetch",
+    breaks: ["EXT-022"],
+    says: /GET \/object still waits for its reply after close/,
+    make: (reached) =>
+      objectPlugin((inner, _store, _table, url) => ({
+        async get(key, signal) {
+          reached();
+          await (await fetch(`${url}/object`)).arrayBuffer();
+          return await inner.get(key, signal);
+        },
+      })),
+  },
+  {
+    id: "remove-never-ends",
+    title: "never finishes the removal of a full batch of objects",
+    breaks: ["CORE-123"],
+    hangs: true,
+    says: /remove\(\) of 1000 keys has not ended .* although the server answers list/,
+    make: (reached) =>
+      objectPlugin((inner) => ({
+        async remove(keys, signal) {
+          await inner.remove(keys, signal);
+          if (keys.length < 1_000) return;
+          reached();
+          await aborted(signal, inner);
         },
       })),
   },

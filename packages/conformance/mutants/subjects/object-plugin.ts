@@ -11,7 +11,12 @@ import { createObjectStorePlugin, type ServerObjects } from "@engenho/sdk/object
 type Table = Map<string, Uint8Array>;
 
 /** Given the correct methods for one store, returns those to replace. */
-type Change = (inner: ServerObjects, store: string, table: Table) => Partial<ServerObjects>;
+type Change = (
+  inner: ServerObjects,
+  store: string,
+  table: Table,
+  url: string,
+) => Partial<ServerObjects>;
 
 export function objectPlugin(change: Change = () => ({})): Subject {
   const table: Table = new Map();
@@ -19,8 +24,9 @@ export function objectPlugin(change: Change = () => ({})): Subject {
     scheme: "table",
     port: 80,
     connect({ host, port, store }) {
-      const inner = objectsOf(table, `${store}/`, `http://${host}:${port}/keys`);
-      return { ...inner, ...change(inner, store, table) };
+      const url = `http://${host}:${port}`;
+      const inner = objectsOf(table, `${store}/`, `${url}/keys`);
+      return { ...inner, ...change(inner, store, table, url) };
     },
   });
   let listening: Promise<TcpEndpoint> | undefined;

@@ -162,9 +162,9 @@ export function excuseFor(
   const starvedMs = [...calls.starved].find(([error]) => quotes(message, error))?.[1];
   if (starvedMs !== undefined)
     return `a hook or another check blocked the process for ${formatDuration(starvedMs)}`;
-  // The hook uses neither the backend nor the relay.
+  // The hook uses no relay. That of an object store calls the author's `remove`, see CORE-123.
   if (isTimeLimit === true && hasServerStalled)
-    return "the server did not answer the subject's own hook either";
+    return "the clean-up did not end either, so either that hook or the server is stuck";
   return lowFileLimit(message);
 }
 
