@@ -14,6 +14,7 @@ import { jobMutants } from "./core/jobs.ts";
 import { lifecycleMutants } from "./core/lifecycle.ts";
 import { optionalFeatureMutants } from "./core/optional-features.ts";
 import { optionalMethodMutants } from "./core/optional-methods.ts";
+import { pluginMutants } from "./core/plugins.ts";
 import { preconditionMutants } from "./core/preconditions.ts";
 import { readMutants } from "./core/reads.ts";
 import { referenceMutants } from "./core/references.ts";
@@ -30,6 +31,7 @@ import { diskMutants } from "./durability/disk.ts";
 import { fileMutants } from "./durability/files.ts";
 import { durabilityMutants } from "./durability/persistence.ts";
 import { writeAheadLogMutants } from "./durability/write-ahead-log.ts";
+import { commitIdMutants } from "./external/commit-ids.ts";
 import { externalEdgeCaseMutants } from "./external/edge-cases.ts";
 import { errorReplyMutants } from "./external/error-replies.ts";
 import { afterFaultMutants } from "./external/after-faults.ts";
@@ -104,4 +106,6 @@ export const mutants: readonly Mutant[] = [
   ...errorReplyMutants,
   ...otherPathMutants,
   ...reportedMutants,
+  ...pluginMutants,
+  ...commitIdMutants,
 ];

@@ -28,6 +28,7 @@ export const pageSize = 100;
 /** The steps of the driver. Each calls the others through the handle's own `parts`. */
 export interface Parts {
   keyOf(ref: ResourceRef): string;
+  writeIdOf(entry: StoredEntry): string | undefined;
   /** The connection for requests, which is renewed if it has closed. */
   connection(): Connection;
   /** Takes the lock of an exclusive store. */
@@ -66,6 +67,7 @@ export function correctParts(handle: Handle): Parts {
   return {
     keyOf: ({ kind, namespace = "", name }) =>
       prefix + [kind, namespace, name].map(encodeURIComponent).join("/"),
+    writeIdOf: ({ revision }) => revision,
     connection() {
       if (current === undefined || current.isClosed) current = handle.connect();
       return current;
@@ -131,7 +133,10 @@ function entryOf(row: StoredRow): StoredEntry {
 }
 
 export function driverOf({ store, prefix, isExclusive, parts }: Handle): Driver {
-  const rowOf = ({ ref, envelope }: StoredEntry): Row => ({ key: parts.keyOf(ref), ref, envelope });
+  const rowOf = (entry: StoredEntry): Row => {
+    const { ref, envelope } = entry;
+    return { key: parts.keyOf(ref), ref, envelope, writeId: parts.writeIdOf(entry) };
+  };
   const conditionOf = (ref: ResourceRef, revision: Expected): Transaction["condition"] =>
     // The SDK has checked the precondition, and no other client writes to an exclusive store.
     revision === undefined || isExclusive ? undefined : { key: parts.keyOf(ref), revision };
@@ -140,7 +145,8 @@ export function driverOf({ store, prefix, isExclusive, parts }: Handle): Driver 
     const position = await parts.commit(transaction);
     if (position === "unlocked") throw new StoreFailedError("the lock was lost");
     if (position === "conflict") throw new BackendError("conflict", "revision mismatch");
-    return { position: BigInt(position), revision: revisionOf({ position }) };
+    const writeId = transaction.puts[0]?.writeId;
+    return { position: BigInt(position), revision: revisionOf({ position, writeId }) };
   };
   const following: Partial<Driver> = {
     changes: async (from, signal) => {

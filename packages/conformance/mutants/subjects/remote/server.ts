@@ -7,6 +7,8 @@ export interface Row {
   readonly key: string;
   readonly ref: ResourceRef;
   readonly envelope: Uint8Array;
+  /** Keeps revisions apart when a rollback has freed their positions. */
+  readonly writeId?: string | undefined;
 }
 
 export interface StoredRow extends Row {
@@ -60,8 +62,11 @@ export interface Api {
   restarts(): Promise<number>;
 }
 
-export function revisionOf({ position }: Pick<StoredRow, "position">): Revision {
-  return `r${position}` as Revision;
+export function revisionOf({
+  position,
+  writeId = "",
+}: Pick<StoredRow, "position" | "writeId">): Revision {
+  return `r${position}-${writeId}` as Revision;
 }
 
 export class Server {
