@@ -6,9 +6,14 @@ import { addressLabel } from "../../subject/package-of.ts";
 import { Random } from "./random.ts";
 import { runScenario } from "./run-scenario.ts";
 import { resized, variation } from "./scripts.ts";
-import type { Script } from "./step.ts";
+import { largeStepSize, type Script } from "./step.ts";
 import { reopenAndVerify } from "./steps/crashes.ts";
 import { verifyAll } from "./steps/writes.ts";
+
+/** Quick mode reduces a script that has a larger step than this. */
+const largestUnreducedSize = 1_000;
+
+const stepsPerRandomScript = 30;
 
 /** The largest step size in quick mode. */
 const quickSize = 24;
@@ -66,11 +71,15 @@ function requireSecondHandle({ capabilities, subject, skip }: Context): void {
 
 /** Returns what a required step needed in order to run; undefined if every required step ran. */
 async function runFocused(context: Context, script: Script): Promise<string | undefined> {
-  const isReduced = isQuick(context.size) && script.some(({ size }) => size > 1_000);
-  const sized = isReduced ? resized(script, (size) => (size > 100 ? quickSize : size)) : script;
+  const isReduced = isQuick(context.size) && script.some(({ size }) => size > largestUnreducedSize);
+  const sized = isReduced
+    ? resized(script, (size) => (size > largeStepSize ? quickSize : size))
+    : script;
   const { unmetRequirement, notes } = await runScenario(context, 0, [...sized, verifyAll()]);
   if (isReduced)
-    context.noteSize(`${context.size} mode reduced step sizes above 100 to ${quickSize}`);
+    context.noteSize(
+      `${context.size} mode reduced step sizes above ${largeStepSize} to ${quickSize}`,
+    );
   if (unmetRequirement === undefined) for (const note of notes) context.note(note);
   return unmetRequirement;
 }
@@ -95,7 +104,8 @@ export function stressScenarios({ scripts, stepPool }: StressScenarios): Check {
     const deadline = performance.now() + 1_000 * seconds;
     const run = async (number: number): Promise<void> => {
       const random = new Random(context.seed + number);
-      const script = scripts[number % perRound] ?? random.some([...stepPool, ...stepPool], 30);
+      const script =
+        scripts[number % perRound] ?? random.some([...stepPool, ...stepPool], stepsPerRandomScript);
       const varied = isQuick(context.size)
         ? resized(script, (size) => Math.min(size, quickSize))
         : variation(script, Math.floor(number / perRound), random);

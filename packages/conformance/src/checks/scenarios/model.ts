@@ -110,7 +110,7 @@ export class Model {
     if (typeof revision !== "string" || revision === "")
       violate(
         "CORE-040",
-        `${what} has revision ${JSON.stringify(revision)}; expected a non-empty string (CORE-040)`,
+        `${what} has revision ${typeof revision === "bigint" ? "of type bigint" : JSON.stringify(revision)}; expected a non-empty string (CORE-040)`,
       );
     const history = this.history(key);
     const index = history.lastIndexOf(change);

@@ -17,6 +17,9 @@ import type { WatchHost } from "./watch-host.ts";
 import { type ShownRevision, WatchReplica } from "./watch-replica.ts";
 import { enforcing, attribute } from "../violations.ts";
 
+/** Only a watch's first events are compared with a `get`, which costs a call each. */
+const sampledEvents = 100;
+
 /** An event, and the result of a `get` made right after it. */
 interface Received {
   readonly event: WatchEvent;
@@ -190,7 +193,7 @@ export class Reader {
         this.#first.resolve(event.type);
         const isSampled =
           "resource" in event &&
-          this.received++ < 100 &&
+          this.received++ < sampledEvents &&
           (this.#group.forbidsResets || this.received % eventsPerGet === 1);
         const shown = isSampled ? this.#shown(event.resource.ref) : undefined;
         this.#inbox.push({ event, shown });

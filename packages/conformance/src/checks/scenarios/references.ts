@@ -8,6 +8,12 @@ import type { Fixtures } from "../fixtures/fixtures.ts";
 import { acceptsClusterScope } from "../fixtures/kind-capabilities.ts";
 import type { Random } from "./random.ts";
 
+/** A kind above this length is one of those that test the longest references. */
+const longKindLength = 100;
+
+/** The smallest body that has room for the longest references. */
+const roomForLongReferences = 8_192;
+
 const long = (letter: string, last: string): string => letter.repeat(252) + last;
 
 /**
@@ -68,12 +74,11 @@ export function populate(
   fixtures: Fixtures,
   isStress: boolean,
 ): Population {
-  // Long references also need room in the body.
-  if (!fixtures.acceptsAnything() || capabilities.maxBodyBytes < 8_192)
+  if (!fixtures.acceptsAnything() || capabilities.maxBodyBytes < roomForLongReferences)
     return plainPopulation(random, capabilities, fixtures);
   // Only stress scenarios use long kinds: they make failures hard to read, and one bug would fail
   // every focused requirement.
-  const some = random.pick(kinds.filter(([kind]) => isStress || kind.length < 100));
+  const some = random.pick(kinds.filter(([kind]) => isStress || kind.length < longKindLength));
   const namespaces = [...random.some(spaces, 2), undefined];
   const names = new Set([
     ...random.some(random.pick(families), 3),
@@ -92,7 +97,7 @@ export function populate(
   if (like !== undefined)
     refs.push({ ...like, namespace: random.pick(["undefined", "null", "_cluster", "default"]) });
   // References of the maximum length.
-  if (kind.length > 100)
+  if (kind.length > longKindLength)
     for (const last of "12") refs.push({ kind, namespace: long("s", "1"), name: long("n", last) });
   return { kinds: some, namespaces, refs: unique(refs), places, allowsAnyName: true };
 }

@@ -15,6 +15,14 @@ import { Scenario, type ScenarioContext } from "./scenario.ts";
 import type { Script, Step } from "./step.ts";
 import { useHandle } from "./verify.ts";
 
+/** The progress that a step may make for each unit of its size. */
+const progressPerSize = 100;
+
+/** The time for shrinking a failed scenario. A stress scenario has more steps to remove. */
+const stressShrinkMs = 6_000;
+const focusedShrinkMs = 500;
+const freeStressAttempts = 12;
+
 /** A step, with the seed and index that let `--scenario` repeat it alone. */
 interface SeededStep extends Step {
   readonly seed: number;
@@ -109,7 +117,7 @@ async function runSteps(
       started++;
       // The runner's limit on progress, which detects endless stores, applies per step and grows
       // with its size.
-      if (scope !== undefined) scope.excused = scope.progress + 100 * size;
+      if (scope !== undefined) scope.excused = scope.progress + progressPerSize * size;
       await useHandle(scenario, new Random(stepSeed).pick(scenario.handles));
       const linesBefore = trace.length;
       const needsBefore = unmetNeeds.length;
@@ -149,10 +157,13 @@ async function shrink(context: ScenarioContext, seed: number, first: Failure): P
   // Another attempt would double a wait that is long already.
   if (first.error instanceof LimitError && first.error.limitMs > longWaitMs) return first;
   const { hasKnownFailures } = context;
-  const deadline = hasKnownFailures ? 0 : performance.now() + (context.isStress ? 6_000 : 500);
+  const deadline = hasKnownFailures
+    ? 0
+    : performance.now() + (context.isStress ? stressShrinkMs : focusedShrinkMs);
   // A stress scenario gets some attempts regardless of the deadline, unless each would have to wait
   // for a timeout.
-  let freeAttempts = context.isStress && !(first.error instanceof LimitError) ? 12 : 0;
+  let freeAttempts =
+    context.isStress && !(first.error instanceof LimitError) ? freeStressAttempts : 0;
   if (hasKnownFailures) freeAttempts = countedAttempts;
   const otherErrors: unknown[] = [];
   let smallest = first;

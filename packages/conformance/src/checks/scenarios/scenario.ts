@@ -44,6 +44,10 @@ import { describeReference, populate, type Population } from "./references.ts";
 import type { WatchHost } from "./watch-host.ts";
 import { Watches } from "./watches.ts";
 
+/** A call on the whole store gets a second for each ten resources beyond the first twenty. */
+const resourcesPerSecond = 10;
+const resourcesWithoutExtraTime = 20;
+
 /** A snapshot and the entries in it. */
 export interface TakenSnapshot {
   readonly bytes: Uint8Array;
@@ -291,7 +295,11 @@ export class Scenario implements WatchHost {
    */
   async awaitLongCall<T>(what: string, call: Promise<T>, more = 0): Promise<T> {
     const result = assertResolves(call, what);
-    for (let left = this.model.present.size + more; left > 20; left -= 10) {
+    for (
+      let left = this.model.present.size + more;
+      left > resourcesWithoutExtraTime;
+      left -= resourcesPerSecond
+    ) {
       if ((await settleWithin(result, 1_000)) !== timedOut) break;
       noteProgress();
     }

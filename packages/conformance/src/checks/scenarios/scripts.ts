@@ -1,7 +1,7 @@
 /** Resizes scripts, and varies them for runs with a time budget. */
 
 import type { Random } from "./random.ts";
-import { repeat, type Script } from "./step.ts";
+import { largeStepSize, repeat, type Script } from "./step.ts";
 import { useLargeBodies } from "./steps/contents.ts";
 import { corruptAndRepair } from "./steps/corruption.ts";
 import { openHandleDuringWrites } from "./steps/other-clients.ts";
@@ -9,6 +9,13 @@ import { writeWithoutWaiting } from "./steps/races.ts";
 import { crashAndRecover, reopen } from "./steps/reopening.ts";
 import { restoreWhileReading } from "./steps/snapshots.ts";
 import { resumeSavedCursors, saveListCursors, watchAll } from "./steps/watches.ts";
+
+/** Varied scripts stay this small, so that many of them can run. */
+const largestVariedSize = 300;
+
+/** About this many random steps go into a script, but not before every step of a short one. */
+const interludesPerScript = 6;
+const maxInterludeChance = 0.6;
 
 /** The script with each step's size changed. */
 export function resized(script: Script, resize: (size: number) => number): Script {
@@ -40,10 +47,12 @@ const interludes: Script = [
  */
 export function variation(script: Script, round: number, random: Random): Script {
   if (round === 0) return script;
-  const isLarge = script.some(({ size }) => size > 100);
+  const isLarge = script.some(({ size }) => size > largeStepSize);
   if (round % 3 === 2)
-    return isLarge ? resized(script, (size) => (size > 100 ? 5 * size : size)) : [];
-  return resized(script, (size) => Math.min(size, 300)).flatMap((each) =>
-    random.chance(Math.min(0.6, 6 / script.length)) ? [random.pick(interludes), each] : [each],
+    return isLarge ? resized(script, (size) => (size > largeStepSize ? 5 * size : size)) : [];
+  return resized(script, (size) => Math.min(size, largestVariedSize)).flatMap((each) =>
+    random.chance(Math.min(maxInterludeChance, interludesPerScript / script.length))
+      ? [random.pick(interludes), each]
+      : [each],
   );
 }

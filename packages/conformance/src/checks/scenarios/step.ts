@@ -3,6 +3,9 @@
 import type { Random } from "./random.ts";
 import type { Scenario } from "./scenario.ts";
 
+/** A step above this size is large: it is there to cross the limit of a page, batch or buffer. */
+export const largeStepSize = 100;
+
 /**
  * Does something to a store, records it in the trace, and fails if the store's results differ from
  * the model's.

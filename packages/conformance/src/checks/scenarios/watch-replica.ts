@@ -22,6 +22,14 @@ import type { WatchHost } from "./watch-host.ts";
 import { enforcing } from "../violations.ts";
 
 /**
+ * Each saved cursor holds a copy of the reader's state, so only a few are saved, and those of
+ * events only while the state is small. The last places are left for bookmarks.
+ */
+const maxCursors = 66;
+const maxEventCursors = 60;
+const maxCopiedResources = 100;
+
+/**
  * The revision that a `get` returned: null if the resource was missing, undefined if there is no
  * result.
  */
@@ -133,8 +141,7 @@ export class WatchReplica {
     }
     this.#isReplay = false;
     this.#hasBookmark = true;
-    // Each saved cursor holds a copy of the reader's state, so save only a few.
-    if (this.savedCursors.length < 66) this.#saveCursor(cursor, "a bookmark");
+    if (this.savedCursors.length < maxCursors) this.#saveCursor(cursor, "a bookmark");
   }
 
   #takeChange(event: ChangeEvent, shown: ShownRevision): void {
@@ -206,7 +213,7 @@ export class WatchReplica {
     if (type === "deleted") this.#copy.delete(key);
     else this.#copy.add(key);
     this.#scenario.overwriteBody(resource);
-    if (this.#known.size > 100 || this.savedCursors.length > 60) return;
+    if (this.#known.size > maxCopiedResources || this.savedCursors.length > maxEventCursors) return;
     const phase = this.#isReplay ? "in the initial state" : "replayed by a resumed watch";
     this.#saveCursor(event.cursor, `an event "${type}"${this.#hasBookmark ? "" : ` ${phase}`}`);
   }

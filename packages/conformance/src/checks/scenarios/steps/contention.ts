@@ -12,6 +12,18 @@ import { externalWrite, externalWriteAll, verifyAllHandles } from "./other-clien
 import { learnOutcome } from "./outcome.ts";
 import { buildSnapshot, manyRefs } from "./snapshots.ts";
 
+/** What the other client does, and then the handle, whose cache must not decide the result. */
+const externalRounds = [
+  { other: "apply", handle: "apply" },
+  { other: "delete", handle: "apply" },
+  { other: "apply", handle: "apply" },
+  { other: "apply", handle: "copy" },
+  { other: "delete", handle: "delete" },
+  { other: "apply", handle: "delete" },
+  { other: "apply", handle: "apply" },
+  { other: "apply", handle: "delete" },
+] as const;
+
 /**
  * Makes conditional writes right after another client has made their revision stale, without a read
  * in between.
@@ -63,17 +75,15 @@ export function writeAfterExternalChange(): Step {
   return step(async (scenario, random) => {
     const ref = scenario.ref(random);
     const own = scenario.change(random, ref, 0);
-    for (const round of [0, 1, 2, 3, 4, 5, 6, 7]) {
-      const theirs = scenario.change(random, ref, [1, 4].includes(round) ? 1 : 0);
-      const isCopy = round === 3 && keepsBytes(scenario.capabilities, ref.kind);
+    for (const { other, handle } of externalRounds) {
+      const theirs = scenario.change(random, ref, other === "delete" ? 1 : 0);
+      const isCopy = handle === "copy" && keepsBytes(scenario.capabilities, ref.kind);
       scenario.record(
         `another client ${theirs.entry ? "writes" : "removes"} ${describeReference(ref)}; then the handle writes it`,
       );
       await externalWrite(scenario, theirs);
       await catchUp(scenario);
-      await ([4, 5, 7].includes(round)
-        ? scenario.delete(ref)
-        : scenario.write(isCopy ? theirs : own));
+      await (handle === "delete" ? scenario.delete(ref) : scenario.write(isCopy ? theirs : own));
     }
   });
 }

@@ -19,6 +19,15 @@ import { verifyGet, verifyGets, verifyList, verifyLists, verifySnapshot } from "
 import { reopenAndVerify } from "./crashes.ts";
 import { reopen } from "./reopening.ts";
 
+/** Usual sizes of buffers, pages and columns, where a body may be cut off or split. */
+const likelySizeLimits = [256, 1_024, 4_096, 8_192, 16_384, 32_768, 65_536, 262_144];
+
+/** At seven bytes each, these pass all of those limits, so that a split can hit a character. */
+const multiBytePairs = 42_000;
+
+/** Above 64 KiB, because a backend may share the storage only of large, equal bodies. */
+const duplicateLength = 70_000;
+
 /**
  * Applies, lists and watches resources that differ in one field only, in ways that paths, patterns
  * or collations confuse.
@@ -244,7 +253,7 @@ export function applyManySizes({ maxKiB = 1 }: { readonly maxKiB?: number } = {}
     scenario.record(`apply bodies of many lengths, up to ${room} bytes`);
     for (let i = 0; i < 2; i++) await scenario.apply(bodies.randomEntry(random, next(), "large"));
     if (bodies.acceptsAnyText && room > 8_192) {
-      const text = "\u20ac\u{1f600}".repeat(Math.min(room >> 4, 42_000));
+      const text = "\u20ac\u{1f600}".repeat(Math.min(room >> 4, multiBytePairs));
       for (const as of ["json", "yaml"]) {
         const entry = bodies.document(next(), as, `["${text}",9007199254740993,"no"]`);
         await scenario.apply(entry);
@@ -253,9 +262,7 @@ export function applyManySizes({ maxKiB = 1 }: { readonly maxKiB?: number } = {}
       }
     }
     if (!bodies.acceptsAnyBytes) return;
-    const edges = [256, 1_024, 4_096, 8_192, 16_384, 32_768, 65_536, 262_144].filter(
-      (each) => each < room,
-    );
+    const edges = likelySizeLimits.filter((each) => each < room);
     for (const length of [...edges, room]) {
       const [ref, payload] = [next(), random.bytes(length)];
       await scenario.apply(bodies.opaque(ref, payload));
@@ -431,7 +438,8 @@ export function applyDuplicateContent(): Step {
       ...scenario.population.places[0],
       name: `twin-${i}`,
     });
-    const text = (i: number): Entry => bodies.document(ref(i), "json", `"${"x".repeat(70_000)}"`);
+    const text = (i: number): Entry =>
+      bodies.document(ref(i), "json", `"${"x".repeat(duplicateLength)}"`);
     const { payload } = text(2);
     scenario.record(
       "apply two manifests that differ only in name, and two envelopes with the same payload; then delete one of each pair",

@@ -23,6 +23,9 @@ import { applyMany, buildSnapshot, restoreLastSnapshot } from "./snapshots.ts";
 import { openRandomWatch } from "./watches.ts";
 import { applyRandom, deleteRandom, writeRandomly } from "./writes.ts";
 
+/** More than the 64 writes that the SDK sends at once, so that some wait behind the failure. */
+const queuedWrites = 70;
+
 /** Closes and reopens the store, then compares it with the model. */
 export function reopenAndVerify(): Step {
   return step(async (scenario, random) => {
@@ -189,7 +192,7 @@ export function failSystemBefore({
         );
       return answers.find((each) => each !== undefined)?.value;
     };
-    const fresh = Array.from({ length: verb === "apply" ? 70 : 3 }, (_, i) => ({
+    const fresh = Array.from({ length: verb === "apply" ? queuedWrites : 3 }, (_, i) => ({
       ...scenario.population.places[0],
       name: `late-${model.log.length}-${i}`,
     }));

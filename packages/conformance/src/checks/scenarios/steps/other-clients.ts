@@ -17,6 +17,11 @@ import { eachVerbAfter } from "./reopening.ts";
 import { manyRefs } from "./snapshots.ts";
 import { enforcing } from "../../violations.ts";
 
+/** Only the first resources of a burst are written repeatedly, which keeps a large burst short. */
+const rewrittenResources = 140;
+
+const concurrentClients = 40;
+
 export const isShared = ({ capabilities, context }: Scenario): boolean =>
   capabilities.sharing === "shared" && context.subject.reopen !== undefined;
 export const hasExternalWriter = (scenario: Scenario): boolean =>
@@ -170,7 +175,7 @@ export async function externalWrite(scenario: Scenario, { ref, entry }: Write): 
 export async function externalWriteAll(
   scenario: Scenario,
   writes: readonly Write[],
-  clients = 40,
+  clients: number = concurrentClients,
 ): Promise<void> {
   await mapConcurrently(writes, clients, (write) => externalWrite(scenario, write));
 }
@@ -234,8 +239,8 @@ export function floodExternally({ count = 1 }: { readonly count?: number } = {})
     );
     // If reads can lag, an intermediate state could still appear later, so write each resource only
     // once.
-    const repeated = scenario.capabilities.reads === "linearizable" ? 140 : 0;
-    await mapConcurrently(manyRefs(scenario, size), 40, async (ref, i) => {
+    const repeated = scenario.capabilities.reads === "linearizable" ? rewrittenResources : 0;
+    await mapConcurrently(manyRefs(scenario, size), concurrentClients, async (ref, i) => {
       // Write some resources several times in a row, because a stream may merge the changes in one
       // batch.
       for (let left = i < repeated ? i % 4 : 0; left >= 0; left--)

@@ -16,11 +16,21 @@ import type { Random } from "../random.ts";
 import { describeReference } from "../references.ts";
 import type { Scenario, Write } from "../scenario.ts";
 import { assertCrashImage } from "../states.ts";
-import { sizedStep, type Step, step } from "../step.ts";
+import { largeStepSize, sizedStep, type Step, step } from "../step.ts";
 import { catchUp, useHandle, verifyGet, verifyList, verifyState } from "../verify.ts";
 import { assertGetAgreesWithList, decide, settleWrite } from "./outcome.ts";
 import { manyRefs } from "./snapshots.ts";
 import { enforcing, rulingOut } from "../../violations.ts";
+
+/** Each of three writes is one of three calls, so a triple is a number of three digits in base 3. */
+const digitUnits = [9, 3, 1];
+const triples = 27;
+
+/** Every triple runs on an existing resource, and then on a deleted one. */
+const waysPerRound = 2 * triples;
+
+/** In microtasks. An abort must land between any two early awaits of a write, and some later ones. */
+const abortDelays = [...Array(12).keys(), 14, 17, 20, 25, 32, 48];
 
 /**
  * Writes a few resources without waiting for results. The writes must take effect in call order.
@@ -29,7 +39,7 @@ export function writeWithoutWaiting({ count = 1 }: { readonly count?: number } =
   return sizedStep(count, async (scenario, random, size) => {
     const refs = random.some(scenario.population.refs, 1 + random.below(5));
     // Staggered calls catch a queue that forgets its tail when its head completes.
-    const isStaggered = random.chance(0.5) && size < 100;
+    const isStaggered = random.chance(0.5) && size < largeStepSize;
     scenario.record(
       `${size} applies and deletes of ${refs.map(describeReference).join(", ")} without waiting for results${isStaggered ? ", slightly staggered" : ""}`,
     );
@@ -85,15 +95,15 @@ export function writeTriples({ count = 1 }: { readonly count?: number } = {}): S
     );
     for (let way = 0; way < size; way++) {
       const [first, ...rest] = [
-        way % 54 < 27 ? 0 : 2,
-        ...[9, 3, 1].map((unit) => Math.floor(way / unit) % 3),
+        way % waysPerRound < triples ? 0 : 2,
+        ...digitUnits.map((unit) => Math.floor(way / unit) % 3),
       ];
       await scenario.write({ ref, entry: entries[first] });
       const calls = [];
       for (const i of rest) {
         // Later rounds make the third call after the first has settled, while the second is still
         // queued.
-        if (way >= 54 && calls.length === 2) await Promise.allSettled([calls[0]?.call]);
+        if (way >= waysPerRound && calls.length === 2) await Promise.allSettled([calls[0]?.call]);
         calls.push({ ref, entry: entries[i], call: scenario.issue({ ref, entry: entries[i] }) });
       }
       const described = `"${rest.map((i) => names[i]).join(", ")}" called without waiting after "${names[first]}"`;
@@ -311,7 +321,7 @@ export function abortOneWrite(): Step {
  */
 export function abortAtEveryDelay({ rewrite }: { readonly rewrite: boolean }): Step {
   return step(async (scenario, random) => {
-    for (const callbacks of [...Array(12).keys(), 14, 17, 20, 25, 32, 48])
+    for (const callbacks of abortDelays)
       for (const deletes of [0, 1]) {
         const ref = {
           ...scenario.population.places[0],

@@ -12,7 +12,7 @@ import { describeReference, unique } from "../references.ts";
 import type { Scenario } from "../scenario.ts";
 import { formatShown } from "../shows-entry.ts";
 import { assertAmong, itemsOf, type Reading } from "../states.ts";
-import { sizedStep, type Step, step } from "../step.ts";
+import { largeStepSize, sizedStep, type Step, step } from "../step.ts";
 import { verifyCounts, verifyGet, verifyGets, verifyList, verifySnapshot } from "../verify.ts";
 import { enforcing } from "../../violations.ts";
 
@@ -92,7 +92,7 @@ export function readDuringWrites({
         }
       };
       const clients = [];
-      const every = model.present.size < 100 ? 1 : verb === "watch" ? 6 : 3;
+      const every = model.present.size < largeStepSize ? 1 : verb === "watch" ? 6 : 3;
       for (let i = 0; i < 12; i++) {
         if (i % every === 0) clients.push(awaitedLater(read(i)));
         // A read is torn only if two writes land during it.

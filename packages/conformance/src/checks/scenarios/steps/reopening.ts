@@ -13,12 +13,20 @@ import type { Random } from "../random.ts";
 import { describeReference } from "../references.ts";
 import type { Scenario, Write } from "../scenario.ts";
 import { assertCrashImage } from "../states.ts";
-import { runStep, sizedStep, type Step, step } from "../step.ts";
+import { largeStepSize, runStep, sizedStep, type Step, step } from "../step.ts";
 import { verifyCounts, verifyGet, verifyList, verifyState } from "../verify.ts";
 import { issueAll, learnOutcome, type Possible } from "./outcome.ts";
 import { buildSnapshot, manyRefs, restoreWhileReading, takeSnapshot } from "./snapshots.ts";
 import { watchAll } from "./watches.ts";
 import { enforcing } from "../../violations.ts";
+
+/** Up to this many concurrent writes, each acknowledgement gets a crash image. */
+const fewWrites = 12;
+
+/** The first write, and the first after a batch of 10, 16, 32, 64 or 100. */
+const firstOfBatches: ReadonlySet<number> = new Set([1, 11, 17, 33, 65, 101]);
+
+const maxImagesAtRareSteps = 16;
 
 /**
  * Closes and reopens the store without reading. A read could load state that the next call forgets
@@ -174,7 +182,7 @@ export function churnWrites({
  * compact or rotate a log.
  */
 function crashingAtRareSteps(scenario: Scenario, first: number): (write: Write) => Promise<void> {
-  let [count, usual, left] = [0, 0, 16];
+  let [count, usual, left] = [0, 0, maxImagesAtRareSteps];
   return async (write) => {
     const checks: Promise<void>[] = [];
     let steps = 0;
@@ -222,7 +230,7 @@ export function crashAtAcknowledgements({
       const ended = Promise.race([call, twin]).then(async () => {
         written(acknowledged, write);
         // With many writes, check only the last one and likely batch boundaries.
-        if (++count < size && size > 12 && ![1, 11, 17, 33, 65, 101].includes(count)) return;
+        if (++count < size && size > fewWrites && !firstOfBatches.has(count)) return;
         const when = `right after the write of ${describeReference(ref)} was acknowledged (write ${count} of ${size})`;
         await assertCrashImage(scenario, when, [new Map(acknowledged), all]);
       });
@@ -278,7 +286,7 @@ async function closeDuring(
     random,
     built ?? Array.from({ length: size }, () => scenario.ref(random)),
   );
-  if (size < 100) await pause(random);
+  if (size < largeStepSize) await pause(random);
   const [{ kind }] = scenario.population.places;
   const watching = rejection(backend.watch(kind, undefined, scenario.bodies.fullestFormat(kind)));
   // `closeAndReopen` calls `close` again, and only that second call is awaited.

@@ -14,6 +14,9 @@ import { externalWrite, hasExternalWriter } from "./other-clients.ts";
 import { applyMany, buildSnapshot, restoreLastSnapshot } from "./snapshots.ts";
 import { resumeFromEachEvent, resumeSavedCursors, unknownCursor } from "./watches.ts";
 
+/** Just over an hour, so that a lease, cache or idle timer of up to an hour expires. */
+const idleJumpMs = 3_700_000;
+
 /** The default `bufferLimit`. */
 const defaultLimit = 1_024;
 
@@ -215,7 +218,7 @@ export function stayIdle({ seconds = 1 }: { readonly seconds?: number } = {}): S
     };
     await afterTimeJump(
       1_000 * size + 200,
-      3_700_000,
+      idleJumpMs,
       afterwards,
       scenario.capabilities.sharing !== "shared",
     );

@@ -22,12 +22,29 @@ import type { Random } from "../random.ts";
 import { describeReference } from "../references.ts";
 import type { Scenario, TakenSnapshot } from "../scenario.ts";
 import { assertAmong, assertCrashImage } from "../states.ts";
-import { runStep, sizedStep, type Step, step } from "../step.ts";
+import { largeStepSize, runStep, sizedStep, type Step, step } from "../step.ts";
 import { verifyGets, verifyList, verifySnapshot, verifyState } from "../verify.ts";
 import { assertGetAgreesWithList, learnOutcome } from "./outcome.ts";
 import { readMany } from "./reads.ts";
 import { saveListCursors } from "./watches.ts";
 import { enforcing } from "../../violations.ts";
+
+/** A call is checked on this many turns of the event loop, before the waits start to grow. */
+const earlyTurns = 5;
+const earlyTurnsIfLarge = 200;
+
+/** The waits triple from 1 ms to a minute, so that a slow restore is seen half done too. */
+const growingWaits = 11;
+
+const maxConcurrentChecks = 25;
+
+/**
+ * A restore gets a crash image at each storage step before the first number, and then at a few
+ * later ones. Those lie just past likely batch sizes (10, 128, 512 and 1,024), to catch a restore
+ * that is atomic only within a batch.
+ */
+const firstSkippedStep = 8;
+const stepsPastBatches: ReadonlySet<number> = new Set([16, 140, 600, 1_050]);
 
 /**
  * Applies `count` resources in one namespace, with more concurrent writes than a typical pool or
@@ -78,19 +95,19 @@ export function takeSnapshot(): Step {
 }
 
 /**
- * Calls `look` on each of the first event loop turns of a call, then at growing intervals, until
+ * Calls `check` on each of the first event loop turns of a call, then at growing intervals, until
  * the call settles.
  */
 async function during(
   call: Promise<unknown>,
   check: (point: number) => Promise<unknown>,
-  turns = 5,
-  mostAtOnce = 25,
+  turns = earlyTurns,
+  mostAtOnce = maxConcurrentChecks,
 ): Promise<void> {
   let isOver = false;
   const settled = rejection(call).finally(() => (isOver = true));
   const checks = [];
-  for (let point = 0; !isOver && point < turns + 11; point++) {
+  for (let point = 0; !isOver && point < turns + growingWaits; point++) {
     checks.push(awaitedLater(check(point)));
     await (point < turns ? nextTurn() : settleWithin(settled, 3 ** (point - turns)));
     // Limit concurrent reads, because a server has a limited number of connections.
@@ -176,14 +193,14 @@ export function crashDuringAtomicRestore({ count = 1 }: { readonly count?: numbe
     const hasSteps = scenario.context.hasSteps && scenario.isOriginal;
     if (hasSteps)
       scenario.steps.listener = () =>
-        void ((++steps < 8 || [16, 140, 600, 1_050].includes(steps)) && checks.push(check()));
+        void ((++steps < firstSkippedStep || stepsPastBatches.has(steps)) && checks.push(check()));
     // All stores in the process share one event loop, so many turns may pass before a large restore
     // starts writing.
     await during(
       scenario.restore(built),
       async () => hasSteps || check(),
-      size > 100 ? 200 : 5,
-      Math.min(25, scenario.maxImages),
+      size > largeStepSize ? earlyTurnsIfLarge : earlyTurns,
+      Math.min(maxConcurrentChecks, scenario.maxImages),
     );
     scenario.steps.listener = undefined;
     await Promise.all(checks);
@@ -314,7 +331,7 @@ export function buildSnapshot(scenario: Scenario, random: Random, size: number):
   ];
   const entries = new Map(all.map((entry) => [referenceKey(entry.ref), entry]));
   // A large snapshot has exactly `size` entries, so that it can fill its last batch.
-  if (size > 100) for (const key of [...entries.keys()].slice(size)) entries.delete(key);
+  if (size > largeStepSize) for (const key of [...entries.keys()].slice(size)) entries.delete(key);
   const text = `a snapshot of ${plural(entries.size, "resource")}`;
   return { bytes: snapshotOf(entries.values()), entries, text };
 }

@@ -12,6 +12,9 @@ import { runStep, sizedStep, type Step, step } from "../step.ts";
 import { verifyCounts, verifyList } from "../verify.ts";
 import { anyRequest } from "../watches.ts";
 
+/** Numbers of writes just past the likely lengths of a history: 256, and 1,000 or 1,024. */
+const pastLikelyHistories: ReadonlySet<number> = new Set([300, 1_100]);
+
 const maxWatches = 6;
 
 const endings = [
@@ -279,7 +282,7 @@ export function resumeFromOldCursors({ writes = 1 }: { readonly writes?: number 
       written += length;
       if (written === 1) await write("early", 1);
       else await Promise.all(Array.from({ length }, (_, i) => write(`r-${(written % 3) + i}`)));
-      if ([300, 1_100].includes(written) && (await isReset(0, 2 * size))) break;
+      if (pastLikelyHistories.has(written) && (await isReset(0, 2 * size))) break;
     }
     await isReset(0);
     // The oldest cursor that resumes without a reset is between these two.
