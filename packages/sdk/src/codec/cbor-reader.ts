@@ -41,11 +41,14 @@ export class CborReader {
   /** The offset of the most recent head, for error messages. */
   #headOffset = 0;
   readonly #origin: number;
+  readonly #cutShort: string | undefined;
 
   /**
    * @param origin Added to the offsets in error messages when `bytes` is part of a larger input.
+   * @param cutShort The reason to give if the input ends too early.
    */
-  constructor(bytes: Uint8Array, origin: number = 0) {
+  constructor(bytes: Uint8Array, origin: number = 0, cutShort?: string) {
+    this.#cutShort = cutShort;
     this.#origin = origin;
     this.#bytes = bytes;
   }
@@ -377,14 +380,14 @@ export class CborReader {
 
   #advance(length: number): void {
     this.offset += length;
-    if (this.offset > this.#bytes.length) this.fail("unexpected end of input");
+    if (this.offset > this.#bytes.length) this.fail(this.#cutShort ?? "unexpected end of input");
   }
 
   /** Reads a head into `#major` and `#argument`. */
   #readHead(): void {
     this.#headOffset = this.offset;
     const head = this.#bytes[this.offset];
-    if (head === undefined) this.fail("unexpected end of input");
+    if (head === undefined) this.fail(this.#cutShort ?? "unexpected end of input");
     this.offset++;
     this.#major = head >> 5;
     const info = head & 31;
@@ -399,7 +402,7 @@ export class CborReader {
     }
     const isCounted = this.#major === majorType.array || this.#major === majorType.map;
     if (isCounted && this.#argument > this.#bytes.length - this.offset) {
-      this.fail("a length exceeds the remaining input");
+      this.fail(this.#cutShort ?? "a length exceeds the remaining input");
     }
   }
 

@@ -7,6 +7,7 @@ import { CborReader } from "./cbor-reader.ts";
 import { bytesHere, encodeUpToBytes, joinSteps } from "./cbor-writer.ts";
 import { atOnce } from "./steps.ts";
 import { readWireReference, wireReference } from "./wire-reference.ts";
+import { snapshotCutShort } from "./snapshot-reader.ts";
 
 export interface SnapshotNotes {
   /** The kinds that could not be read from the source. */
@@ -60,7 +61,7 @@ export function notesOf(snapshot: Uint8Array): SnapshotNotes {
 }
 
 function atFirstReference(snapshot: Uint8Array): CborReader | undefined {
-  const reader = new CborReader(snapshot);
+  const reader = new CborReader(snapshot, 0, snapshotCutShort);
   return reader.enterArray("the snapshot") && reader.enterArray("a snapshot entry")
     ? reader
     : undefined;

@@ -5,6 +5,10 @@ import { CborReader } from "./cbor-reader.ts";
 import type { SnapshotEntry } from "./snapshot-entry.ts";
 import { readWireReference, type EncodedReference } from "./wire-reference.ts";
 
+/** A damaged length looks the same as a missing end. */
+export const snapshotCutShort =
+  "the snapshot is incomplete or damaged, so copy it again or use another backup: it ends too early";
+
 /** Returns a range of the snapshot as an envelope, either as a view or as a copy. */
 export type TakeBytes = (start: number, end: number) => Uint8Array;
 
@@ -21,7 +25,7 @@ export function readSnapshot(
   visit: (entry: ReadEntry) => void,
   origin: number = 0,
 ): void {
-  const reader = new CborReader(bytes, origin);
+  const reader = new CborReader(bytes, origin, snapshotCutShort);
   let previous: ResourceRef | undefined;
   reader.readArray("the snapshot", (index) => {
     const entry = reader.skipIf(arrayOfTwo)
