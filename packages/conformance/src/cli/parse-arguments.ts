@@ -53,19 +53,17 @@ export const helpText: string = `Usage: conformance <subject.ts | address>… [o
        conformance --exec "COMMAND" [options]
        conformance <subcommand> …
 
-Tests backends against the store contract. Give a module that exports a subject, or a store address
-such as ./data or redis://localhost. An address is tested in scratch stores, which are removed
-afterwards. The store at the address itself is not touched.
+Tests backends against the store contract. Name each backend in one of two ways:
+  an address            such as ./data or redis://localhost. The suite tests scratch stores beside
+                        it and removes them afterwards. The store at the address is not touched.
+  a subject             a module that tells the suite how to open a new, empty store:
+                        export default defineSubject({ name, open })
 
 Sizes of a run, from the smallest:
   --smoke               only the basic requirements, as --quick runs them: for each save
-  --scenario-seconds 1  minimal: like --quick, with smaller checks of pages and body sizes
   --quick               every requirement, but few and small scenarios: before a push
   (no option)           the default size, with every scripted scenario: earns the badge
   --full                more random cases and kill tests; on if CI=true: before a release
-  --thorough            varied and larger scenarios, for two minutes per stress requirement
-  --scenario-seconds S  from 10 up, like --thorough for S seconds; below 10, minimal
---no-quick and --no-full turn a size off. Every other size but --smoke overrides --quick.
 
 Everyday options:
   --filter TEXT         only requirements with TEXT in their id or title (repeatable); also takes
@@ -95,6 +93,12 @@ Selecting:
   --skip TEXT           leave out requirements that match TEXT (repeatable)
   --seed N              the seed of all random choices (default: 1)
   --scenario STEPS      replay one scenario, as a failure printed it
+
+Rarer sizes:
+  --thorough            varied and larger scenarios, for two minutes per stress requirement
+  --scenario-seconds S  from 10 up: like --thorough, for S seconds
+                        below 10: minimal, like --quick with smaller checks of pages and body sizes
+--no-quick and --no-full turn a size off. Every other size but --smoke overrides --quick.
 
 Limits:
   --workers N|auto      run checks in N processes, each of which imports the subject
