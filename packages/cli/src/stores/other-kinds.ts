@@ -12,7 +12,12 @@ export async function otherKindsOf(
   { otherKinds }: StoreLocation,
   plugins: PluginRegistry,
 ): Promise<StoreLocation | undefined> {
-  return otherKinds === undefined ? undefined : (await plugins.resolve(otherKinds)).location;
+  if (otherKinds === undefined) return undefined;
+  if (typeof otherKinds !== "string") {
+    const reason = "a plugin's parse must return otherKinds as an address in a string, or omit it";
+    throw new BackendError("unsupported", reason);
+  }
+  return (await plugins.resolve(otherKinds)).location;
 }
 
 /**

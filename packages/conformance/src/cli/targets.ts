@@ -16,6 +16,7 @@ import { safeName, safeText } from "../subject/safe-text.ts";
 import { shownAddress } from "../subject/shown-address.ts";
 import type { Subject } from "../subject/subject.ts";
 import type { AddressSource, ProgramSource } from "../subject/subject-source.ts";
+import { CannotRunError } from "../subject/cannot-run-error.ts";
 
 export interface Target {
   readonly subject: Subject;
@@ -37,7 +38,10 @@ export async function loadTargets(
       const source = { address: text, backends, ...purpose };
       const subject = await addressSubject(source);
       const address = subject[addressLabel] ?? subject.name;
-      targets.push({ subject, label: { address }, notice: await noticeOf(source) });
+      const notice = await noticeOf(source);
+      if (notice !== undefined && typeof notice !== "string")
+        throw new CannotRunError("testing.notice() must return a string or undefined");
+      targets.push({ subject, label: { address }, notice });
     } else {
       refuseClusterFile(text);
       refuseMissingDirectory(text);

@@ -7,6 +7,7 @@ import type { ResourceRef, StoreBackend } from "../contract/index.ts";
 import { auditDriver } from "../contract/wrap-backend.ts";
 import type { EntryFinder } from "./cache/entry-finder.ts";
 import type { StoreState } from "./store-state.ts";
+import { wrongResult } from "./wrong-result.ts";
 
 /** A resource's envelope in the cache and in the driver. Undefined where it is missing. */
 interface AuditedEntry {
@@ -27,7 +28,11 @@ export function addDriverAudit(
 ): void {
   const auditOne = async (ref: ResourceRef): Promise<AuditedEntry> => {
     const stored = await finder.find(ref);
-    return { ref, cached: state.cache.get(ref)?.envelope, stored: stored?.envelope };
+    const cached = state.cache.get(ref)?.envelope;
+    // Elsewhere `read` runs in the background, where no caller would see this error.
+    if (cached !== undefined && stored && stored.envelope === undefined)
+      throw wrongResult(finder.member, "an entry as { ref, envelope, revision }", stored);
+    return { ref, cached, stored: stored?.envelope };
   };
   Object.defineProperty(backend, auditDriver, {
     value: (refs: readonly ResourceRef[]) => Promise.all(refs.map(auditOne)),

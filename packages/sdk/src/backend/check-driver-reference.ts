@@ -8,19 +8,19 @@ import { BackendError, type ResourceRef } from "../contract/index.ts";
  *
  * @throws BackendError `internal`, with `field` set.
  */
-export function checkDriverReference(ref: unknown, method: string): asserts ref is ResourceRef {
-  if (typeof ref !== "object" || ref === null) throw invalid(method, "ref", "an object", ref);
+export function checkDriverReference(ref: unknown, member: string): asserts ref is ResourceRef {
+  if (typeof ref !== "object" || ref === null) throw invalid(member, "ref", "an object", ref);
   const { kind, name, namespace } = ref as Record<keyof ResourceRef, unknown>;
-  if (typeof kind !== "string") throw invalid(method, "ref.kind", "a string", kind);
-  if (typeof name !== "string") throw invalid(method, "ref.name", "a string", name);
+  if (typeof kind !== "string") throw invalid(member, "ref.kind", "a string", kind);
+  if (typeof name !== "string") throw invalid(member, "ref.name", "a string", name);
   if (namespace !== undefined && typeof namespace !== "string") {
     const expected = "a string, or omitted for a cluster-scoped resource";
-    throw invalid(method, "ref.namespace", expected, namespace);
+    throw invalid(member, "ref.namespace", expected, namespace);
   }
 }
 
-function invalid(method: string, field: string, expected: string, value: unknown): BackendError {
+function invalid(member: string, field: string, expected: string, value: unknown): BackendError {
   const found = value === null || value === undefined ? String(value) : `of type ${typeof value}`;
-  const reason = `${field} from driver.${method} is ${found}: it must be ${expected}`;
+  const reason = `${field} from ${member} is ${found}: it must be ${expected}`;
   return new BackendError("internal", reason, { field, outcome: "none" });
 }

@@ -71,7 +71,7 @@ export function copyDriver(driver: Driver): Driver {
 /** @throws TypeError if a required member is missing or a member has the wrong type. */
 export function checkDriver(driver: Driver): void {
   for (const name of memberNames) {
-    if (members[name] === "value" || typeof driver[name] === "function") continue;
+    if (members[name] === "value" || typeof driver?.[name] === "function") continue;
     if (members[name] === "required") throw new TypeError(`driver.${name} must be a function`);
     if (driver[name] !== undefined)
       throw new TypeError(`driver.${name} must be a function or undefined`);

@@ -11,6 +11,7 @@ import type { Driver } from "./driver.ts";
 import { StoreFailedError } from "./driver-errors.ts";
 import type { Lifecycle } from "./lifecycle.ts";
 import { withoutEffect } from "./without-effect.ts";
+import { wrongResult } from "./wrong-result.ts";
 
 export class LiveReads {
   readonly #driver: Driver;
@@ -34,6 +35,8 @@ export class LiveReads {
       const found = await orReason(unlessAborted(answer, caller), closing);
       if (found === undefined)
         throw new BackendError("not_found", "the resource no longer exists in the system");
+      if (found === null)
+        throw wrongResult("driver.live", "{ ready, reason, object } or undefined", found);
       const { ready, reason, object } = found;
       return { ref, ready, reason, object };
     } catch (error) {

@@ -11,6 +11,7 @@ import type { Driver } from "./driver.ts";
 import { StoreFailedError } from "./driver-errors.ts";
 import type { Lifecycle } from "./lifecycle.ts";
 import { withoutEffect } from "./without-effect.ts";
+import { wrongResult } from "./wrong-result.ts";
 
 export class LogReads {
   readonly #logs: NonNullable<Driver["logs"]>;
@@ -41,6 +42,8 @@ export class LogReads {
       ending.signal.throwIfAborted();
       const opening = Promise.resolve(this.#logs(ref, selection, ending.signal));
       const chunks = await orReason(opening, ending.signal);
+      if (typeof chunks?.[Symbol.asyncIterator] !== "function")
+        throw wrongResult("driver.logs", "an async iterable of Uint8Array", chunks);
       return logStream(chunks, ending, (error) => reported(this.#failure(error)));
     } catch (error) {
       ending.abort();

@@ -2,6 +2,7 @@
 
 import { BackendError, type ResourceRef } from "../../contract/index.ts";
 import type { DamagedEntry } from "../stored-entry.ts";
+import { wrongResult } from "../wrong-result.ts";
 
 /** What to do about a `denied` entry. An open store does not read it again. */
 export const deniedAdvice = "correct its owner or mode, and restart any server of this store";
@@ -25,11 +26,13 @@ export class Damage {
    * entry.
    */
   refuseList(kind?: string, namespace?: string): void {
-    const damaged = this.#entries.find(
-      ({ known }) =>
+    const damaged = this.#entries.find((entry) => {
+      const known = knownOf(entry);
+      return (
         (kind === undefined || known.kind === undefined || known.kind === kind) &&
-        (namespace === undefined || known.namespace === undefined || known.namespace === namespace),
-    );
+        (namespace === undefined || known.namespace === undefined || known.namespace === namespace)
+      );
+    });
     if (damaged !== undefined) throw corrupt(damaged);
   }
 
@@ -39,7 +42,7 @@ export class Damage {
 
   /** The references of corrupt entries, where they are fully known. */
   certainReferences(): ResourceRef[] {
-    return this.#entries.flatMap(({ known: { kind, name, namespace } }) => {
+    return this.#entries.map(knownOf).flatMap(({ kind, name, namespace }) => {
       if (kind === undefined || name === undefined || namespace === undefined) return [];
       return [namespace === null ? { kind, name } : { kind, name, namespace }];
     });
@@ -68,7 +71,17 @@ export class Damage {
   }
 }
 
-function covers({ known, mayBe }: DamagedEntry, ref: ResourceRef): boolean {
+/** Checked at each use, so that a store with such an entry still opens and can be restored. */
+function knownOf(entry: DamagedEntry): DamagedEntry["known"] {
+  const known = entry?.known;
+  if (known !== undefined && known !== null) return known;
+  const shape = "each damaged entry as { where, reason, known }, with an object as known";
+  throw wrongResult("driver.load or changes", shape, known);
+}
+
+function covers(entry: DamagedEntry, ref: ResourceRef): boolean {
+  const known = knownOf(entry);
+  const { mayBe } = entry;
   return (
     (known.kind === undefined || known.kind === ref.kind) &&
     (known.name === undefined || known.name === ref.name) &&

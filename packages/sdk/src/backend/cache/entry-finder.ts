@@ -8,6 +8,7 @@ import type { Clock } from "../async/clock.ts";
 import { SharedCall } from "../async/shared-call.ts";
 import { TimeSlices } from "../async/time-slices.ts";
 import { Damage } from "./damage.ts";
+import { checkedLoad, checkHasReference } from "../driver-results.ts";
 
 /** The requested entries from one load. */
 interface Found {
@@ -32,6 +33,11 @@ export class EntryFinder {
     );
   }
 
+  /** The method that `find` calls, for messages. */
+  get member(): string {
+    return this.#driver.read === undefined ? "driver.load" : "driver.read";
+  }
+
   /** @throws BackendError `corrupt` if the entry cannot be read, or the driver's error. */
   async find(ref: ResourceRef): Promise<LoadedEntry | undefined> {
     if (this.#driver.read !== undefined) return this.#driver.read(ref);
@@ -46,10 +52,11 @@ export class EntryFinder {
   async #findWanted(): Promise<Found> {
     const wanted = this.#wanted;
     this.#wanted = new Set();
-    const { entries: all, damaged = [] } = await this.#driver.load();
+    const { entries: all, damaged = [] } = await checkedLoad(this.#driver);
     const entries = new Map<string, LoadedEntry>();
     const slices = TimeSlices.of(this.#clock);
     for await (const entry of all) {
+      checkHasReference(entry, "driver.load");
       const key = referenceKey(entry.ref);
       if (wanted.has(key)) entries.set(key, entry);
       if (slices.isOver) await slices.pause();

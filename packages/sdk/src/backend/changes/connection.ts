@@ -1,11 +1,13 @@
 /** One connection to a driver's change stream. */
 
+import { BackendError } from "../../contract/index.ts";
 import type { Clock } from "../async/clock.ts";
 import { pause } from "../async/sleep.ts";
 import type { Driver } from "../driver.ts";
 import type { FeedEvent, Position } from "../feed-event.ts";
 import { EventOrder } from "./event-order.ts";
 import { orReason } from "../async/unless-aborted.ts";
+import { canIterate, wrongResult } from "../wrong-result.ts";
 
 /**
  * The number of changes to apply before yielding to the event loop. They take about 5 ms, and
@@ -82,10 +84,12 @@ export class Connection {
     onChanges: (event: FeedEvent & { type: "changes" }) => void,
     onGap: (gap: Gap) => void,
   ): Promise<Gap | undefined> {
+    const events = this.#events;
+    if (events === undefined || !canIterate(events)) throw noStream(events);
     const order = new EventOrder();
     let gap: Gap | undefined;
     let applied = 0;
-    for await (const event of this.#events ?? []) {
+    for await (const event of events) {
       if (this.signal.aborted) return undefined;
       order.check(event);
       if (event.type === "gap") {
@@ -101,6 +105,14 @@ export class Connection {
     }
     return gap;
   }
+}
+
+/** A driver may return nothing when it cannot connect, which counts like a stream that ends. */
+function noStream(found: unknown): BackendError {
+  const error = wrongResult("driver.changes", "an async iterable of events", found);
+  return found === undefined || found === null
+    ? new BackendError("unavailable", error.reason)
+    : error;
 }
 
 /** The delay before a reconnect, in milliseconds: 0 at first, then 20, 40 and so on up to 2,000. */

@@ -5,6 +5,10 @@ import { formatReference } from "../../reference/index.ts";
 import { checkDriverReference } from "../check-driver-reference.ts";
 import type { Written } from "../driver.ts";
 import type { FeedEvent, Position, StoreChange } from "../feed-event.ts";
+import { typeName } from "../wrong-result.ts";
+
+const eventShapes = 'use { type: "changes", position, changes: [] } or { type: "gap", reason }';
+const changeShapes = 'use { type: "put", entry } or { type: "remove", ref }';
 
 /** Validates the events of one connection. */
 export class EventOrder {
@@ -14,22 +18,24 @@ export class EventOrder {
    * @throws BackendError `internal` if the event is malformed or its position does not increase.
    */
   check(event: FeedEvent): void {
-    if (event.type === "gap") return;
-    if (event.type !== "changes" || !Array.isArray(event.changes))
-      throw fault("an event that is neither changes nor a gap");
+    if (event?.type === "gap") return;
+    if (event?.type !== "changes" || !Array.isArray(event.changes))
+      throw fault("driver.changes", `an event that is neither changes nor a gap: ${eventShapes}`);
     const position = checkPosition(event.position, "changes");
     if (this.#last !== undefined && position <= this.#last)
-      throw fault(`position ${position} after position ${this.#last}: positions must increase`);
-    for (const change of event.changes) checkChange(change, position);
+      throw fault(
+        "driver.changes",
+        `position ${position} after position ${this.#last}: positions must increase`,
+      );
+    for (const change of event.changes) checkChange(change, position, "driver.changes");
     this.#last = position;
   }
 }
 
 /** @throws BackendError `internal` if the value is not a bigint. */
-export function checkPosition(position: unknown, method: string): Position {
+export function checkPosition(position: unknown, method: string, owner = "driver"): Position {
   if (typeof position === "bigint") return position;
-  const what = position === undefined ? "undefined" : `a ${typeof position}`;
-  const reason = `driver.${method} must provide a position as a bigint, not ${what}`;
+  const reason = `${owner}.${method} must provide a position as a bigint, not ${typeName(position)}`;
   throw new BackendError("internal", reason);
 }
 
@@ -62,17 +68,18 @@ export function checkWritePosition(written: Written | void, method: WriteMethod)
   throw new BackendError("internal", reason);
 }
 
-function checkChange(change: StoreChange, position: Position): void {
+/** @throws BackendError `internal`, which names the method that the change came from. */
+export function checkChange(change: StoreChange, position: Position, member: string): void {
   switch (change?.type) {
     case "put": {
       const { ref, revision } = change.entry ?? {};
-      checkDriverReference(ref, "changes");
+      checkDriverReference(ref, member);
       if (typeof revision !== "string" || revision === "")
-        throw fault(`${formatReference(ref)} without a revision at position ${position}`);
+        throw fault(member, `${formatReference(ref)} without a revision at position ${position}`);
       return;
     }
     case "remove":
-      checkDriverReference(change.ref, "changes");
+      checkDriverReference(change.ref, member);
       return;
     case "damage":
       if (typeof change.damaged?.where === "string") return;
@@ -81,9 +88,9 @@ function checkChange(change: StoreChange, position: Position): void {
       if (typeof change.where === "string") return;
       break;
   }
-  throw fault(`a malformed change at position ${position}`);
+  throw fault(member, `a malformed change at position ${position}: ${changeShapes}`);
 }
 
-function fault(what: string): BackendError {
-  return new BackendError("internal", `driver.changes yielded ${what}`);
+function fault(member: string, what: string): BackendError {
+  return new BackendError("internal", `${member} yielded ${what}`);
 }

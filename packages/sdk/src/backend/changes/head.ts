@@ -5,6 +5,7 @@ import { SharedCall } from "../async/shared-call.ts";
 import type { Driver } from "../driver.ts";
 import type { Position } from "../feed-event.ts";
 import { checkPosition } from "./event-order.ts";
+import { checkedLoad } from "../driver-results.ts";
 
 /** Shares the requests for the head among callers, and notices when it moves backwards. */
 export class Head {
@@ -55,7 +56,7 @@ export class Head {
 /** Calls `sync`, or takes the position of a `load` if the driver has no `sync`. */
 export async function readHead(driver: Driver, signal: AbortSignal): Promise<Position> {
   if (driver.sync !== undefined) return checkPosition(await driver.sync(signal), "sync");
-  const { entries, position } = await driver.load(signal);
+  const { entries, position } = await checkedLoad(driver, signal);
   // Iterate to the end so that the driver releases its resources. The entries are not needed.
   for await (const _ of entries);
   return checkPosition(position, "load");

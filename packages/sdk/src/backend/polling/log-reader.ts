@@ -1,13 +1,14 @@
 /** Reads a polled log, and checks every reply against the history that the handle has seen. */
 
 import { BackendError } from "../../contract/index.ts";
-import { checkPosition } from "../changes/event-order.ts";
+import { checkChange, checkPosition } from "../changes/event-order.ts";
 import { RollbackError } from "../changes/rollback.ts";
 import type { FeedEvent, Position } from "../feed-event.ts";
 import type { History } from "./history.ts";
 import type { LogRecord, PolledLog } from "./polled-log.ts";
 import type { Page } from "./poller.ts";
 import type { SlowPages } from "./slow-pages.ts";
+import { wrongResult } from "../wrong-result.ts";
 
 const emptyPage: Page = { events: [], more: false };
 
@@ -29,7 +30,7 @@ export class LogReader {
     const floor = this.#history.highest;
     const reply = await this.#askLatest();
     const head = typeof reply === "object" ? reply : undefined;
-    const position = checkPosition(head?.position ?? reply, "latest");
+    const position = checkPosition(head?.position ?? reply, "latest", "log");
     this.#history.endedAt(position, floor);
     this.#history.expect(position, head?.commitId);
     return position;
@@ -68,7 +69,12 @@ export class LogReader {
     const records = await this.#slowPages.read(after, this.#signal, () =>
       this.#log.readAfter(after, this.#signal),
     );
-    const later = records.filter(({ position }) => checkPosition(position, "readAfter") > after);
+    // An iterator has `filter` too, but no length.
+    if (typeof records?.filter !== "function" || records.length === undefined)
+      throw wrongResult("log.readAfter", "an array of { position, changes }", records);
+    const later = records.filter(
+      (record) => checkPosition(record?.position, "readAfter", "log") > after,
+    );
     let last = after;
     for (const { position } of later) {
       if (position <= last) throw outOfOrder(position, last);
@@ -83,6 +89,9 @@ export class LogReader {
     for (const record of records) {
       const { position, previous = position - 1n, changes } = record;
       if (previous > last) return { events: [...events, missingAfter(last)], more: false };
+      if (!Array.isArray(changes))
+        throw wrongResult("log.readAfter", "each record's changes as an array", changes);
+      for (const change of changes) checkChange(change, position, "log.readAfter");
       // No record lies between `previous` and `last`, so both must belong to the same commit.
       this.#history.saw(last, record.previousCommitId);
       this.#history.saw(position, record.commitId);

@@ -53,7 +53,7 @@ export function withPolling(driver: Driver, log: PolledLog): PollingDriver {
       ),
     ...(replaceAll && { replaceAll: (entries) => follower.write(() => replaceAll(entries)) }),
     ...(syncResource && {
-      syncResource: (ref, signal) => syncResource(ref, signal).finally(wake),
+      syncResource: (ref, signal) => Promise.resolve(syncResource(ref, signal)).finally(wake),
     }),
     async close() {
       await follower.reads.settledWithin(clock, lastReadsMs);

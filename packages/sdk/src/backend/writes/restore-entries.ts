@@ -14,6 +14,7 @@ import { Failures } from "./failures.ts";
 import { isPending, type PendingDeletes } from "./pending-deletes.ts";
 import { inRestoreOrder } from "./restore-order.ts";
 import type { StoreState } from "../store-state.ts";
+import { checkKept } from "../driver-results.ts";
 
 /** The default for `Driver.maxConcurrentWrites`. */
 export const defaultConcurrentWrites = 64;
@@ -87,7 +88,7 @@ class EntryRestore {
         const keptEarlier = references.filter((ref) => !isLeaving(ref));
         const staying = [...entries.map(({ ref }) => ref), ...keptEarlier];
         const plan = { removing: references.filter(isLeaving), staying };
-        for (const { ref, reason } of await driver.mustKeep(rank, plan, undefined)) {
+        for (const { ref, reason } of checkKept(await driver.mustKeep(rank, plan, undefined))) {
           keptKeys.add(referenceKey(ref));
           onKept?.(ref, reason);
         }

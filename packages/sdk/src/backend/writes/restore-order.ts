@@ -3,6 +3,7 @@
 import { BackendError, type ResourceRef } from "../../contract/index.ts";
 import type { Driver } from "../driver.ts";
 import type { StoredEntry } from "../stored-entry.ts";
+import { typeName } from "../wrong-result.ts";
 
 /**
  * Groups items by the driver's rank, lowest first, keeping their order within a rank.
@@ -24,6 +25,6 @@ export function inRestoreOrder<T>(
 
 function checkRank(rank: unknown): number {
   if (typeof rank === "number" && Number.isFinite(rank)) return rank;
-  const reason = `driver.restoreOrder must return a finite number, not ${String(rank)}`;
+  const reason = `driver.restoreOrder must return a finite number, not ${typeof rank === "number" ? rank : typeName(rank)}`;
   throw new BackendError("internal", reason, { outcome: "none" });
 }

@@ -68,6 +68,8 @@ export class Requests implements Reader {
       if (!Array.isArray(page?.keys)) throw misbehaved("list must return { keys, more }");
       const keys: readonly string[] = page.keys;
       const fresh = keys.filter((key) => key > cursor).sort();
+      if (fresh.length > 0 && fresh.every((key) => typeof key !== "string"))
+        throw misbehaved("list must return each key as a string");
       found = found.concat(fresh);
       if (page.more !== true || isEnough?.(found) === true) return found;
       if (fresh.length === 0)

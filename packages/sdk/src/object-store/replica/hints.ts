@@ -1,5 +1,6 @@
 /** Follows the author's `watch`, and looks for commits when it yields. */
 
+import { canIterate, wrongResult } from "../../backend/wrong-result.ts";
 import { BackendError } from "../../contract/index.ts";
 import { describeFailure } from "../client/client-errors.ts";
 import type { ServerObjects } from "../object-server.ts";
@@ -68,6 +69,7 @@ export class Hints {
       const hints = await Promise.resolve(signal)
         .then(watch)
         .finally(() => this.#hint());
+      if (!canIterate(hints)) throw wrongResult("watch", "an async iterable", hints);
       this.warning = undefined;
       let count = 0;
       for await (const _ of hints) {
