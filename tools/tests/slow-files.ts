@@ -202,6 +202,7 @@ const namesByFolder: Readonly<Record<string, readonly string[]>> = {
     "unit-files",
     "units",
     "watching-program",
+    "wrong-results",
   ],
   "packages/etcd-face/test": [
     "alerts",
