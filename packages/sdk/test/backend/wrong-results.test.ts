@@ -1,4 +1,4 @@
-/** A result of the wrong shape is reported by the name of the author's method, without its value. */
+/** A result of the wrong shape is reported with the method's name, without its value. */
 
 import { type Driver, encodeSnapshot, type StoreBackend, withPolling } from "@engenho/sdk";
 import { createObjectStorePlugin } from "@engenho/sdk/object-store";

@@ -22,14 +22,14 @@ import { assertGetAgreesWithList, decide, settleWrite } from "./outcome.ts";
 import { manyRefs } from "./snapshots.ts";
 import { enforcing, rulingOut } from "../../violations.ts";
 
-/** Each of three writes is one of three calls, so a triple is a number of three digits in base 3. */
+/** Each of three writes is one of three calls, so a triple has three digits in base 3. */
 const digitUnits = [9, 3, 1];
 const triples = 27;
 
 /** Every triple runs on an existing resource, and then on a deleted one. */
 const waysPerRound = 2 * triples;
 
-/** In microtasks. An abort must land between any two early awaits of a write, and some later ones. */
+/** In microtasks. An abort must land at each early await of a write, and at some later ones. */
 const abortDelays = [...Array(12).keys(), 14, 17, 20, 25, 32, 48];
 
 /**
