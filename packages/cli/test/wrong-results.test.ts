@@ -35,6 +35,7 @@ test.for<[string, string]>([
 const suite = fileURLToPath(new URL("../../conformance/src/cli/bin.ts", import.meta.url));
 
 test.for<[string, string]>([
+  ["scratch: async (a, b) => a + b", "testing.scratch() must return a string"],
   ["notice: () => null", "testing.notice() must return a string"],
   ["put: () => ({ revision: 5n })", "has revision of type bigint"],
 ])("conformance with %s", { timeout: 60_000 }, async ([members, says]) => {

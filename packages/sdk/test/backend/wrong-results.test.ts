@@ -207,6 +207,8 @@ test.for<[string, object]>([
 const objects = { list: () => ({ keys: [] }), get() {}, create: () => true, remove() {} };
 
 test.for<[string, unknown]>([
+  ["server.connect must return { list", undefined],
+  ["server.connect must return { list", map],
   ["list must return { keys", { ...objects, list: () => [secret] }],
   ["list must return each key as a string", { ...objects, list: () => ({ keys: [{ secret }] }) }],
   ["create must return true", { ...objects, create: () => secret }],
