@@ -4,7 +4,9 @@ import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 import type { Postgres } from "@engenho/testbed";
 import { Client } from "pg";
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
+import { Connection } from "../src/client/connection.ts";
+import { StoreReader } from "../src/store-reader.ts";
 import { names, open, patiently, put, ref, server, start } from "./support.ts";
 
 /** The length of the protocol's Sync message, which ends a request. */
@@ -104,5 +106,21 @@ describe.skipIf(server === undefined)("on a real PostgreSQL", () => {
     for (let index = 0; index < 10; index++) await put(writer, `n${index}`, "x".repeat(10_000));
     expect(await names(store)).toHaveLength(10);
     expect(cuts).toBeGreaterThan(0);
+  });
+
+  test("a burst takes one page if each reply takes seconds", async () => {
+    const address = `${database.address}?store=busy&timeout=60s&listen=false&poll=1h`;
+    const [writer, store] = [await open(address), await open(address)];
+    for (let index = 0; index < 10; index++) await put(writer, `n${index}`, "x".repeat(50_000));
+    await writer.close();
+    const queries = vi.spyOn(Connection.prototype, "query");
+    const pages = vi.spyOn(StoreReader.prototype, "readAfter");
+    const began = performance.now();
+    vi.spyOn(performance, "now").mockImplementation(
+      () => began + 3_000 * queries.mock.calls.length,
+    );
+    onTestFinished(() => void vi.restoreAllMocks());
+    expect(await names(store)).toHaveLength(10);
+    expect(pages).toHaveBeenCalledOnce();
   });
 });

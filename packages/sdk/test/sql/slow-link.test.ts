@@ -79,12 +79,12 @@ test("the pages of a load grow on a busy server", async () => {
   expect(replies.pages).toBeLessThan(8);
 });
 
-test("the pages of the log grow on a server that has become busy", async () => {
+test("a burst takes one page on a server that has become busy", async () => {
   const server = new SqliteServer();
   await using writer = await server.open();
   await using store = await server.open();
   await fill(writer, "a");
   const replies = makeBusy(server);
   expect((await store.list("Job", undefined, "native")).items).toHaveLength(100);
-  expect(replies.pages).toBeLessThan(8);
+  expect(replies.pages).toBe(1);
 });

@@ -11,9 +11,16 @@ const pageMs = 2_500;
 /** A link may let a short burst through faster than it carries a long one. */
 const maxGrowth = 4;
 
+/** A page of a log can take three replies. At this latency, the stream's 5 s hardly allow that. */
+const busyMs = 1_000;
+
+/** For this long after a page has timed out, a high latency may belong to a slow link. */
+const cautionMs = 300_000;
+
 /**
  * Pages start small, and grow as far as they would arrive in 2.5 s at the pace of the last one.
  * After a failure they start again with a single item, because the size may have been its cause.
+ * A busy server gets full pages at once, because each further page would cost seconds.
  */
 export class PageSize {
   readonly #maxBytes: number;
@@ -21,6 +28,7 @@ export class PageSize {
   #bytes: number;
   #latencyMs = 0;
   #pagesInFlight = 0;
+  #timedOutAt = -Infinity;
 
   constructor(maxBytes: number, clock: Pick<Clock, "now"> = systemClock) {
     this.#maxBytes = maxBytes;
@@ -43,6 +51,8 @@ export class PageSize {
     const began = this.#clock.now();
     const reply = await read();
     this.#latencyMs = this.#clock.now() - began;
+    if (this.#latencyMs > busyMs && began > this.#timedOutAt + cautionMs)
+      this.#bytes = this.#maxBytes;
     return reply;
   }
 
@@ -58,6 +68,7 @@ export class PageSize {
       return page;
     } catch (error) {
       this.#bytes = 1;
+      if (this.#clock.now() - began > pageMs) this.#timedOutAt = this.#clock.now();
       throw error;
     } finally {
       this.#pagesInFlight--;

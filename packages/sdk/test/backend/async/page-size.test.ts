@@ -57,3 +57,26 @@ test("a reply that has waited behind a page does not count as latency", async ()
   await pageSize.measure(read, Number);
   expect(pageSize.bytes).toBe(bytes);
 });
+
+test.for([
+  { after: "a reset connection", failureMs: 10, sinceMs: 0, sizes: [maxBytes, maxBytes] },
+  { after: "a recent timeout", failureMs: timeoutMs, sinceMs: 0, sizes: [1, 4 * itemBytes] },
+  { after: "an old timeout", failureMs: timeoutMs, sinceMs: 600_000, sizes: [maxBytes, maxBytes] },
+])("a busy server's pages after $after", async ({ failureMs, sinceMs, sizes }) => {
+  let now = 0;
+  const pageSize = new PageSize(maxBytes, { now: () => now });
+  async function fail(): Promise<never> {
+    now += failureMs;
+    throw new Error("failed");
+  }
+  async function reply(): Promise<number> {
+    now += 3_000;
+    return itemBytes;
+  }
+  await expect(pageSize.measure(fail, Number)).rejects.toThrow("failed");
+  now += sinceMs;
+  await pageSize.measureLatency(reply);
+  const first = pageSize.bytes;
+  await pageSize.measure(reply, Number);
+  expect([first, pageSize.bytes]).toEqual(sizes);
+});
