@@ -9,7 +9,7 @@ import {
   type Position,
   type StoredEntry,
 } from "@engenho/sdk";
-import { type Draft, PageSize } from "@engenho/sdk/internal";
+import type { Draft } from "@engenho/sdk/internal";
 import type { EtcdClient } from "./etcd/etcd-client.ts";
 import { isServiceError } from "./etcd/etcd-error.ts";
 import { type Compare, compareTarget, type KeyValue, rangeCall, txnCall } from "./etcd/messages.ts";
@@ -32,10 +32,12 @@ export interface CurrentGeneration {
 
 /** How many times a load starts when its revision keeps being compacted. */
 const ATTEMPTS = 3;
-/** The size of a page on a fast link. A single etcd value can be 1.5 MiB. */
+/** The target size of one page. A single etcd value can be 1.5 MiB. */
 const PAGE_BYTES = 4 * 1024 * 1024;
 const FIRST_PAGE = 16;
 const LARGEST_PAGE = 1024;
+/** The factor by which a page shrinks after a timeout. */
+const SHRINK_FACTOR = 8;
 
 /**
  * Loads all resources of the current generation, creating an empty store if there is none. If the
@@ -137,8 +139,8 @@ function generationIn({ key, value, modRevision }: KeyValue): Generation {
 }
 
 /**
- * Reads a range in pages. etcd limits only a page's keys, so its bytes are a guess from the last
- * page, and it may turn out far larger.
+ * Reads a range in pages. The page size adapts to the size of the values, and shrinks after a
+ * timeout. A slow link needs no smaller pages, because a response may take as long as it arrives.
  */
 async function* keysOf(
   client: EtcdClient,
@@ -146,19 +148,18 @@ async function* keysOf(
   position: Position,
   signal: AbortSignal | undefined,
 ): AsyncGenerator<KeyValue, void> {
-  const pageSize = new PageSize(PAGE_BYTES, client.clock);
   let key = start;
   for (let limit = FIRST_PAGE, more = true; more;) {
     signal?.throwIfAborted();
     const request = { key, rangeEnd, limit: BigInt(limit), revision: position };
-    const page = await pageSize
-      .measure(() => client.retryingCall(rangeCall, request, 1, { signal }), bytesOf)
+    const page = await client
+      .retryingCall(rangeCall, request, 1, { signal })
       .catch((error: unknown) => {
         signal?.throwIfAborted();
         if (limit === 1 || !isDeadlineExceeded(error)) throw error;
       });
     if (page === undefined) {
-      limit = 1;
+      limit = Math.ceil(limit / SHRINK_FACTOR);
       continue;
     }
     yield* page.kvs;
@@ -166,13 +167,9 @@ async function* keysOf(
     more = page.more && last !== undefined;
     if (last === undefined) return;
     key = keyAfter(last.key);
-    const fitting = Math.floor((pageSize.bytes * page.kvs.length) / bytesOf(page));
-    limit = Math.max(1, Math.min(LARGEST_PAGE, fitting));
+    const bytes = page.kvs.reduce((sum, { value }) => sum + value.length + 100, 0);
+    limit = Math.max(1, Math.min(LARGEST_PAGE, Math.floor((PAGE_BYTES * page.kvs.length) / bytes)));
   }
-}
-
-function bytesOf({ kvs }: { readonly kvs: readonly KeyValue[] }): number {
-  return kvs.reduce((sum, { value }) => sum + value.length + 100, 0);
 }
 
 function isDeadlineExceeded(error: unknown): boolean {

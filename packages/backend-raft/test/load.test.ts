@@ -2,7 +2,7 @@
 
 import { inspect } from "node:util";
 import type { Draft } from "@engenho/sdk/internal";
-import { etcd, serverForTests } from "@engenho/testbed";
+import { etcd, ManualClock, serverForTests } from "@engenho/testbed";
 import { status } from "@grpc/grpc-js";
 import { expect, onTestFinished, test } from "vitest";
 import { EtcdClient } from "../src/etcd/etcd-client.ts";
@@ -35,6 +35,35 @@ test.skipIf(server === undefined)("a store whose pages time out still loads", as
   onTestFinished(() => client.close());
   const { entries } = await new RaftDriver(client, layoutOf("test")).load();
   expect(entries).toHaveLength(20);
+});
+
+/** Like a member whose first page times out, and whose other pages only just arrive in time. */
+class BusyClient extends EtcdClient {
+  pages = 0;
+
+  override async retryingCall<Request, Response>(
+    call: Call<Request, Response>,
+    request: Draft<Request>,
+    share?: number,
+  ): Promise<Response> {
+    if (inspect(request).includes("limit")) {
+      if (++this.pages === 1) throw serviceError(status.DEADLINE_EXCEEDED, "Deadline exceeded");
+      await (this.clock as ManualClock).move(1_400);
+    }
+    return await super.retryingCall(call, request, share);
+  }
+}
+
+test.skipIf(server === undefined)("pages grow again after a timeout of a busy member", async () => {
+  const cluster = await startCluster(server);
+  const source = await open(cluster);
+  for (let i = 0; i < 20; i++) await source.apply("json", configMap(`name${i}`));
+  const clock = new ManualClock();
+  const client = new BusyClient({ endpoints: cluster.endpoints, timeoutMs: patientMs, clock });
+  onTestFinished(() => client.close());
+  const { entries } = await new RaftDriver(client, layoutOf("test")).load();
+  expect(entries).toHaveLength(20);
+  expect(client.pages).toBe(3);
 });
 
 /** Counts page requests, and aborts a signal on one. */
