@@ -128,3 +128,28 @@ test("while only writes are refused, no pause separates a removal from its check
   await Promise.allSettled([finish(history.clock, store.close())]);
   expect(await history.storedNames()).toEqual(["kept", "lost"]);
 });
+
+/** The request fails four times, and a read once. A failover follows the next check unseen. */
+function refuseUntilFailover(request: RegExp): void {
+  const failOver = history.backUp();
+  history.fail(request);
+  history.fail(/get|list/);
+  for (let attempt = 2; attempt <= 4; attempt++) history.fail(request);
+  history.after(/list/, () => history.clock.setTimeout(() => void failOver(), 50));
+}
+
+test("a failed read puts no pause between a removal and its check", async () => {
+  const store = await history.open({ purge: true });
+  refuseUntilFailover(/remove/);
+  await Promise.allSettled([finish(history.clock, store.close())]);
+  await history.clock.move(50);
+  expect(await history.storedNames()).toEqual(["kept", "lost"]);
+});
+
+test("a failed read puts no pause between a commit and the check of its parts", async () => {
+  const store = await history.open();
+  refuseUntilFailover(/create 3.commit/);
+  await Promise.allSettled([finish(history.clock, store.restore(largeSnapshot))]);
+  await history.clock.move(50);
+  expect(await history.storedNames()).toEqual(["kept", "lost"]);
+});

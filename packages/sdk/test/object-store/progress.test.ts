@@ -175,3 +175,15 @@ test("on a server that falls silent, queued calls give up with the first", async
   await Promise.all([failure(namesIn(store)), clock.move(99_000)]);
   expect(bucket.requests.filter(({ method }) => method === "get")).toHaveLength(2 * 16 + 1);
 });
+
+test("after a short outage of a distant server, a read catches up within its time limit", async () => {
+  let refusals = 0;
+  const network: Network = async ({ method }, send) => {
+    await sleep(600);
+    return method === "get" && refusals-- > 0 ? fail() : send();
+  };
+  const store = await finish(clock, bucket.open(network, { clock, pollMs: Infinity }));
+  await fill(16, 1);
+  refusals = 2 * 16;
+  expect(await finish(clock, namesIn(store))).toHaveLength(16);
+});

@@ -20,6 +20,8 @@ export type Condition = (reader: Reader) => Promise<string | undefined>;
 export class HistoryGuard {
   /** Whether a check has found a condition that does not hold. */
   hasRefused = false;
+  /** Whether the log recovers if the call reaches another server, as from a stray commit. */
+  canBeUndone = false;
   /** The epoch in which all conditions are known to hold, if any. */
   epoch: number | undefined;
   readonly #conditions: Condition[];
@@ -29,10 +31,11 @@ export class HistoryGuard {
     this.epoch = epoch;
   }
 
-  /** Adds a condition that has not been checked yet. */
+  /** Adds a condition that has not been checked yet, and without which the log would be corrupt. */
   require(condition: Condition): void {
     this.#conditions.push(condition);
     this.epoch = undefined;
+    this.canBeUndone = false;
   }
 
   /** @throws BackendError `unavailable` unless all conditions hold. */

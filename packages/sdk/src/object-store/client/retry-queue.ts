@@ -12,11 +12,13 @@ const slowMs = 1_000;
 /**
  * A handle's own calls compete for a rate limit or a slow link. New ones would take each free
  * request from a call that pauses, and each of their failures would void its guard's check. So the
- * calls in this queue run one at a time, and all others wait until it is empty.
+ * calls in this queue run one at a time while they fail, and all others wait until it is empty.
  */
 export class RetryQueue {
   readonly #clock: Clock;
   #tickets: Ticket[] = [];
+  /** How many of the first calls may run. */
+  #width = 1;
   /** Whether the first call has waited `slowMs` for an answer. */
   #isSlow = false;
   #change = Promise.withResolvers<void>();
@@ -36,10 +38,19 @@ export class RetryQueue {
     this.#wake();
   }
 
+  /** Lets one more call run. After an outage, each would otherwise add a whole round trip. */
+  widen(): void {
+    this.#width++;
+  }
+
+  narrow(): void {
+    this.#width = 1;
+  }
+
   /** Whether a call may make an attempt now, whether or not it is queued. */
   admits(ticket: Ticket): boolean {
-    if (this.#tickets.length === 0 || this.#tickets[0] === ticket) return true;
-    return this.#isSlow && !this.#tickets.includes(ticket);
+    const place = this.#tickets.indexOf(ticket);
+    return place === -1 ? this.#tickets.length === 0 || this.#isSlow : place < this.#width;
   }
 
   async untilAdmitted(ticket: Ticket): Promise<void> {

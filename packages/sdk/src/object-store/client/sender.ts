@@ -24,6 +24,9 @@ const laterTimeoutMs = 60_000;
  */
 const pausesMs = [0, 0, 20, 160, 400, 800, 1_600, 3_200];
 
+/** Its pause is too short to wait out a rate limit, so a success suggests that there is none. */
+const firstQueuedAttempt = 2;
+
 /**
  * The handle is silent for at most this much of a pause. Its other calls can pass during the rest,
  * and a guard's check is never older. It also sets the lowest rate limit: one request in this time.
@@ -46,6 +49,10 @@ const maxChecks = 16;
  */
 const probingAttempt = 5;
 
+/** Random failures seldom refuse this many reads in a row, each sent right after an answer. */
+const refusalsWithoutBurst = 6;
+const rightAfterMs = 10;
+
 /** How long `close` lets aborted calls finish, in milliseconds. */
 const lastCallsMs = 1_000;
 
@@ -55,6 +62,8 @@ export interface Check {
   readonly ticket?: Ticket;
   /** The pause after each answer, since that may have taken the server's only free request. */
   pauseMs: number;
+  /** Whether the pause comes before each read instead, so that no failover can hide in it. */
+  pausesFirst?: boolean;
   /** The epoch of the first attempt that was answered. Those that failed before it read nothing. */
   epoch?: number | undefined;
   /** Whether one of its reads has failed, so that the server may be throttling. */
@@ -93,6 +102,9 @@ export class Sender {
   /** The calls in flight. On one connection, a small one waits behind a large one. */
   readonly #calls = new Set<Call<unknown>>();
   #answeredAt = -Infinity;
+  #hasSentSinceAnswer = true;
+  /** How many reads have failed right after an answer, since a request last succeeded there. */
+  #refusalsAfterAnswer = 0;
   /** Whether a call has succeeded since the last one that was denied. */
   #isLoggedIn = false;
 
@@ -106,9 +118,11 @@ export class Sender {
   async send<T>(call: Call<T>): Promise<T> {
     const { check } = call;
     const ticket = check?.ticket ?? Symbol(call.method);
+    const { pauseMs = 0, pausesFirst = false } = check ?? {};
     try {
+      if (pauseMs > 0 && pausesFirst) await this.pause(pauseMs);
       const result = await this.#repeat(call, ticket);
-      if (check !== undefined && check.pauseMs > 0) await this.pause(check.pauseMs);
+      if (pauseMs > 0 && !pausesFirst) await this.pause(pauseMs);
       return result;
     } finally {
       if (ticket !== check?.ticket) this.queue.leave(ticket);
@@ -163,7 +177,12 @@ export class Sender {
       deadline += Math.max(0, this.#answeredAt - readyAt);
       try {
         const timeoutMs = firstTimeoutsMs[attempt] ?? laterTimeoutMs;
-        return await this.queue.track(ticket, this.#attempt(call, timeoutMs));
+        const result = await this.queue.track(ticket, this.#attempt(call, timeoutMs));
+        // After a timeout, the next call may need the whole link too.
+        const hasRecovered = attempt === firstQueuedAttempt && failure?.code !== "timeout";
+        // After a check, the guarded call needs the next free request.
+        if (hasRecovered && call.check === undefined) this.queue.widen();
+        return result;
       } catch (error) {
         // Only the refusal of every attempt proves that nothing has happened.
         if (!isRefusal(error)) outcome = "unknown";
@@ -199,6 +218,8 @@ export class Sender {
     const pauseMs = Math.min(silenceMs + (pausesMs[voided] ?? Infinity), longestSilenceMs);
     if (pauseMs > 0) this.queue.join(check.ticket);
     check.pauseMs = check.hasFailed ? pauseMs : 0;
+    // A server that never allows two requests in a row leaves no choice.
+    check.pausesFirst = !guard.canBeUndone && this.#refusalsAfterAnswer < refusalsWithoutBurst;
     check.epoch = undefined;
     const reader = this.#readerFor(check);
     await guard.check(reader);
@@ -209,6 +230,9 @@ export class Sender {
   async #attempt<T>(call: Call<T>, timeoutMs: number): Promise<T> {
     const { epoch } = this;
     const { method, run, check } = call;
+    const followsAnswer =
+      !this.#hasSentSinceAnswer && this.#clock.now() - this.#answeredAt < rightAfterMs;
+    this.#hasSentSinceAnswer = true;
     this.#calls.add(call);
     const extraMs = Math.max(...Array.from(this.#calls, (one) => one.extraMs ?? 0));
     try {
@@ -223,10 +247,14 @@ export class Sender {
       );
       this.#isLoggedIn = true;
       this.#answeredAt = this.#clock.now();
+      this.#hasSentSinceAnswer = false;
+      if (followsAnswer) this.#refusalsAfterAnswer = 0;
       if (check !== undefined) check.epoch ??= epoch;
       return result;
     } catch (error) {
       this.epoch++;
+      this.queue.narrow();
+      if (followsAnswer && (method === "get" || method === "list")) this.#refusalsAfterAnswer++;
       if (check !== undefined) check.hasFailed = true;
       throw error;
     } finally {

@@ -168,6 +168,7 @@ export class Committer {
     const { requests, replica } = this.#parts;
     const key = commitKey(commit.position);
     const guard = replica.verifier.guard();
+    guard.canBeUndone = true;
     let isCreated = false;
     let failure: unknown;
     try {
