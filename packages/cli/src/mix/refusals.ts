@@ -104,7 +104,7 @@ export function lossOf(problem: Problem, { sparesOriginals }: Decision): string 
     case "copy": {
       const { match } = problem;
       if (hasGoneBack(match))
-        return `gives up what ${match.part.address} has lost, even resources that were moved there`;
+        return `gives up what ${match.part.address} has lost, even resources that were moved there, and brings back the deleted resources that it still has`;
       const scope = sparesOriginals ? " for this file's directories, without writing to it" : "";
       const original = match.original ? ` and makes ${originalOf(match)} an old copy${scope}` : "";
       return `gives up every change since the copy ${match.store?.address} was made${original}`;

@@ -95,6 +95,20 @@ test("an old version in such a source does not replace its newer copy", async ()
   expect(await outage.finish(outage.moveCommand)).toEqual({ ...allWith(1), "Secret default/x": 2 });
 });
 
+test("the refusal of an old backup during a move says that deleted resources return", async () => {
+  const outage = await move();
+  const restoreBackup = stopReplica(["vol:a"]);
+  await outage.finish(outage.moveCommand);
+  await outage.run(["delete", "Secret", "x", "--store", outage.file]);
+  expect(secretsIn("vol:b")).toBe(2);
+  outage.route(["vol:b", "vol:c", "vol:a"]);
+  const hasCopied = () => volumes.has("vol:c") && "ConfigMap default/x" in contentAt("vol:c");
+  await (await outage.start(outage.moveCommand, hasCopied)).end("kill");
+  restoreBackup();
+  expect(await outage.finish(outage.moveCommand)).toEqual(allWith(1));
+  expect(outage.refusals).toEqual([expect.stringContaining("brings back the deleted resources")]);
+});
+
 test("two old copies are not both told to delete a resource", async () => {
   const outage = await Outage.of(await workspace(), ["vol:a", "vol:b", "vol:c"]);
   outage.route(["vol:b", "vol:b", "vol:c"]);
