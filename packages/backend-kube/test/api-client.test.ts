@@ -6,6 +6,7 @@ import { createSecureServer, type Http2ServerRequest, type Http2ServerResponse }
 import { createServer as createHttp1Server } from "node:https";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 import type { TLSSocket } from "node:tls";
+import { onProgress } from "@engenho/sdk/internal";
 import { expect, onTestFinished, test, vi } from "vitest";
 import type { Access } from "../src/access/access.ts";
 import { ApiClient } from "../src/api/api-client.ts";
@@ -159,7 +160,10 @@ async function besideSlowBody({ answersPings }: { readonly answersPings: boolean
   onTestFinished(() => void vi.useRealTimers());
   const events = new EventEmitter();
   const client = await clientOf(({ url }, response) => events.emit(url, response));
-  const slow = client.send({ path: "/slow", onData: () => events.emit("data") });
+  const { signal } = new AbortController();
+  const reported = vi.fn<() => void>();
+  onProgress(signal, reported);
+  const slow = client.send({ path: "/slow", signal, onData: () => events.emit("data") });
   const [body] = (await once(events, "/slow")) as [Http2ServerResponse];
   const other = client.send({ path: "/other" }).catch((error: unknown) => error);
   const [otherBody] = (await once(events, "/other")) as [Http2ServerResponse];
@@ -178,8 +182,15 @@ async function besideSlowBody({ answersPings }: { readonly answersPings: boolean
     await Promise.race([once(events, "data"), slow]);
     vi.advanceTimersByTime(5_000);
   }
-  return { slow, body, other, otherBody };
+  return { slow, body, other, otherBody, reported };
 }
+
+test("each part of a slow body extends the SDK's time limit", async () => {
+  const { slow, body, reported } = await besideSlowBody({ answersPings: true });
+  body.end();
+  await slow;
+  expect(reported).toHaveBeenCalledTimes(24);
+});
 
 test.for([
   { read: "that waits behind it succeeds", answersPings: false, result: { status: 200 } },

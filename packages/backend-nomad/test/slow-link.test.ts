@@ -2,6 +2,7 @@
 
 import { once } from "node:events";
 import { createServer, type ServerResponse } from "node:http";
+import { onProgress } from "@engenho/sdk/internal";
 import { settled } from "@engenho/testbed";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { ApiClient } from "../src/api/api-client.ts";
@@ -30,4 +31,19 @@ test.for([
   vi.advanceTimersByTime(pauseMs);
   response.end();
   expect(await sent).toMatchObject(result);
+});
+
+test("the data of a response extends the SDK's time limit", async () => {
+  const server = createServer();
+  const client = new ApiClient({ address: `http://${await listen(server)}` }, 60_000);
+  onTestFinished(() => client.close());
+  const { signal } = new AbortController();
+  const reported = vi.fn<() => void>();
+  onProgress(signal, reported);
+  const sent = client.send({ path: "jobs", signal });
+  const [, response] = (await once(server, "request")) as [unknown, ServerResponse];
+  expect(reported).not.toHaveBeenCalled();
+  response.end("x");
+  await sent;
+  expect(reported).toHaveBeenCalled();
 });

@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 import { createBackend } from "@engenho/sdk";
 import { etcd, ManualClock, serverForTests, startEtcd } from "@engenho/testbed";
-import { afterAll, describe, expect, onTestFinished, test } from "vitest";
+import { afterAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { EtcdClient } from "../src/etcd/etcd-client.ts";
 import { rangeCall } from "../src/etcd/messages.ts";
 import { createRaftBackend } from "../src/index.ts";
@@ -110,6 +110,17 @@ describe.skipIf(cluster === undefined)("a change of a megabyte", () => {
     }
     near.write(Buffer.concat(held).subarray(size - part));
     expect(await received).toBe(size);
+  });
+
+  test("may delay the reply to a ping", async () => {
+    // grpc-js times its pings itself. `destroyWhenSilent` uses an interval, which stays real.
+    vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+    onTestFinished(() => void vi.useRealTimers());
+    const { nextSize } = await watchOverLink("pinged");
+    vi.advanceTimersByTime(60_000);
+    vi.useRealTimers();
+    await putLarge("pinged");
+    expect(await nextSize()).toBe(size);
   });
 
   test("fetched by unary calls does not keep a silent watch alive", async () => {

@@ -40,7 +40,7 @@ export class Liveness {
   readonly #parts: LivenessParts;
   /** Runs while the stream is connected, behind the system, and not advancing. */
   readonly #silence: Timeout;
-  /** Runs while a watch is open. One that nobody reads must not keep the process running. */
+  /** Runs while a watch is open. An unread watch must not keep the process running. */
   readonly #idle: Timeout;
   /** The highest position that the driver has returned since the last load. */
   #known: Position | undefined;

@@ -160,7 +160,7 @@ test("a stream that ends on abort leaves no trace in the diagnostics", async () 
   expect(backend.diagnostics()["feed"]).not.toHaveProperty("ignoredAbort");
 });
 
-test("the probes for a watch that nobody reads do not keep the process running", async () => {
+test("the probes for an unread watch do not keep the process running", async () => {
   await using backend = await open({ clock: systemClock });
   using timers = vi.spyOn(systemClock, "setTimeout");
   await backend.watch("Job", undefined, "native");
