@@ -1,10 +1,13 @@
 /** What CORE-029 accepts, and the warning about a forgotten `durability`. */
 
+import { resolve } from "node:path";
 import { createInMemoryBackend, invalidAddress, wrapBackend } from "@engenho/sdk";
 import { expect, test } from "vitest";
 import { durableMemory } from "../mutants/subjects/durable-memory.ts";
 import { filePlugin, type Parse } from "../mutants/subjects/file-plugin.ts";
 import { isConformant, requirements, runSuite, wrapSubject } from "../src/index.ts";
+import { baseMistake } from "../src/subject/base-mistake.ts";
+import type { PluginAccess } from "../src/subject/plugin-access.ts";
 import { runAll } from "./support/fake-backend.ts";
 
 const ids = ["CORE-029"];
@@ -22,6 +25,13 @@ test.each([
 ])("a plugin passes that %s", async (_, subject) => {
   const report = await runAll(requirements, subject, { ids });
   expect(report.requirements).toMatchObject([{ status: "passed" }]);
+});
+
+test("a name in a fixed directory is no path, even in the working directory", async () => {
+  const locate = async (address: string) => ({ key: resolve(address.slice("db:".length)) });
+  const plugin = { locate } as unknown as PluginAccess;
+  expect(await baseMistake(plugin, "db:shop", process.cwd())).toBeUndefined();
+  expect(await baseMistake(plugin, "db:./shop", process.cwd())).toContain("every `base`");
 });
 
 test("a mistake in a plugin leaves the verdict alone", async () => {

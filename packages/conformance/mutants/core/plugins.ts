@@ -13,6 +13,13 @@ export const pluginMutants: readonly Mutant[] = [
     make: parsing((inner) => (address) => inner(address, ".")),
   },
   {
+    id: "plugin-joins-base",
+    title: "puts base in front of an absolute path too",
+    breaks: ["CORE-029"],
+    says: /absolute path another `key`/,
+    make: parsing((inner) => (address, base) => ({ ...inner(address, base), key: base + address })),
+  },
+  {
     id: "durable-store-is-private",
     title: "calls a store private that outlives its handle",
     breaks: ["CORE-029"],
