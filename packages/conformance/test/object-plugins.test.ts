@@ -6,15 +6,20 @@ import { BackendError } from "@engenho/sdk";
 import { expect, onTestFinished, test } from "vitest";
 import { objectPlugin } from "../mutants/subjects/object-plugin.ts";
 import { remoteSubject } from "../mutants/subjects/remote/subject.ts";
-import { type RequirementReport, requirements, type Subject } from "../src/index.ts";
+import {
+  type RequirementReport,
+  requirements,
+  type RunOptions,
+  type Subject,
+} from "../src/index.ts";
 import { runAll } from "./support/fake-backend.ts";
 
 async function resultOf(
   id: string,
   subject: Subject,
-  timeoutMs = 30_000,
+  more: RunOptions = {},
 ): Promise<RequirementReport | undefined> {
-  const options = { ids: [id], thoroughSeconds: 0.3, timeoutMs };
+  const options = { ids: [id], thoroughSeconds: 0.3, timeoutMs: 30_000, ...more };
   return (await runAll(requirements, subject, options)).requirements[0];
 }
 
@@ -70,30 +75,40 @@ test("a watch may leave out its own client's writes", async () => {
   expect([result?.status, result?.warnings]).toEqual(["passed", undefined]);
 });
 
+const excused = { status: "skipped", notJudged: true };
+
 test.concurrent.for([
-  { hangs: "remove", expected: { status: "failed", failureKind: "assertion" } },
-  { hangs: "the server", expected: { status: "skipped", notJudged: true } },
-])("a clean-up that hangs excuses only the server ($hangs)", async ({ hangs, expected }) => {
+  { alsoSlow: "nothing", expected: { status: "failed", failureKind: "assertion" } },
+  { alsoSlow: "list", expected: excused },
+  { alsoSlow: "create", expected: excused },
+  { alsoSlow: "machine", expected: excused },
+])("an endless remove, if $alsoSlow is slow too", async ({ alsoSlow, expected }) => {
   const stuck = new Set<string>();
   const never = new Promise<never>(() => {});
   const subject = objectPlugin((inner, store) => ({
     list: (after, signal) =>
-      hangs === "the server" && stuck.has(store) ? never : inner.list(after, signal),
+      alsoSlow === "list" && stuck.has(store) ? never : inner.list(after, signal),
+    create: (key, bytes, signal) =>
+      alsoSlow === "create" && stuck.has(store) ? never : inner.create(key, bytes, signal),
     remove(keys, signal) {
       if (keys.includes("0-test.missing")) stuck.add(store);
       return stuck.has(store) ? never : inner.remove(keys, signal);
     },
   }));
-  expect(await resultOf("CORE-123", subject, 2_000)).toMatchObject(expected);
+  const measureSlowness = () => (alsoSlow === "machine" ? "the machine is overloaded" : undefined);
+  const result = await resultOf("CORE-123", subject, { timeoutMs: 5_000, measureSlowness });
+  expect(result).toMatchObject(expected);
 });
 
 test.concurrent("a slow remove may outlast the time limit while keys keep going", async () => {
   const subject = objectPlugin((inner) => ({
     async remove(keys, signal) {
-      for (const key of keys) await inner.remove([await sleep(100, key)], signal);
+      for (const key of keys) await inner.remove([await sleep(200, key)], signal);
     },
   }));
-  expect(await resultOf("CORE-123", subject, 2_000)).toMatchObject({ status: "passed" });
+  expect(await resultOf("CORE-123", subject, { timeoutMs: 5_000 })).toMatchObject({
+    status: "passed",
+  });
 });
 
 test("a connection needs to support only one subscription", async () => {

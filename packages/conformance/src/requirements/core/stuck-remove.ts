@@ -4,6 +4,9 @@
  */
 
 import type { KeyPage } from "@engenho/sdk/object-store";
+import { fail } from "../../checks/assertions.ts";
+import { currentScope } from "../../stores/leaks/requirement-scope.ts";
+import { ExcusedTimeout } from "../../stores/skip-signal.ts";
 import { settleWithin, timedOut } from "../../stores/timing/deadline.ts";
 import { recoveryTimeoutMs } from "../../stores/timing/result-timeout.ts";
 
@@ -12,9 +15,10 @@ type List = (after: string) => Promise<KeyPage>;
 /** How many lists in a row must find no fewer keys. They are spread over the time limit. */
 const probes = 3;
 
-/** If the server has stalled, `list` hangs too, and the check ends in a plain timeout. */
+/** If the server has stalled, `create` or `list` hangs too, which ends in a plain timeout. */
 export async function getsStuck(
   remove: (signal: AbortSignal) => Promise<void>,
+  create: () => Promise<unknown>,
   list: List,
 ): Promise<boolean> {
   const limitMs = recoveryTimeoutMs();
@@ -27,11 +31,20 @@ export async function getsStuck(
       stuck.abort();
       return true;
     }
+    await create();
     const keys = await countKeys(list, "");
     equalLists = keys < fewestKeys ? 1 : equalLists + 1;
     fewestKeys = Math.min(fewestKeys, keys);
   }
   return false;
+}
+
+/** Unlike `hitLimit`, this accepts only an overloaded machine as an excuse. */
+export function failAsStuck(what: string): never {
+  const message = `${what} has not ended in time and removes no more keys, although the server answers list() and create(); if it is only slow, raise --timeout`;
+  const slowness = currentScope()?.measureSlowness(recoveryTimeoutMs());
+  if (slowness !== undefined) throw new ExcusedTimeout(message, slowness);
+  fail(message);
 }
 
 async function countKeys(list: List, after: string): Promise<number> {
