@@ -103,7 +103,7 @@ test.concurrent("a cursor in another order than the sort gets the advice on page
 });
 
 test.concurrent("a stream that ignores a trimmed position gets the advice on gaps", async () => {
-  const positions = { of: (revision: string) => BigInt(revision.slice(1)) };
+  const positions = { of: (revision: string) => BigInt(Number.parseInt(revision.slice(1))) };
   const backendOf = (handle: Handle) =>
     createBackend(driverOf(handle), { name: "mine", positions });
   const subject = remoteSubject({ backendOf }, () => ({ hasGap: () => false }));

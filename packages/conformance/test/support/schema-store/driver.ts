@@ -46,7 +46,7 @@ function driverOf(url: string): Driver {
     async load(signal) {
       const response = await fetch(url, { signal: signal ?? null });
       const { revision, objects } = (await response.json()) as Listed;
-      const entries = objects.map((each) => entryOf(each.path, each.object, each.revision));
+      const entries = objects.map((each) => entryOf(each.path, each.object));
       return { position: BigInt(revision), entries };
     },
     put: (entry, expected) => write(url + pathOf(entry.ref), expected, objectOf(entry)),
@@ -72,7 +72,7 @@ async function write(url: string, expected: Expected, content?: unknown): Promis
   const answer: unknown = await response.json();
   if (response.ok) {
     const { revision, ...others } = answer as { revision: number; replaced?: boolean };
-    return { position: BigInt(revision), revision: revisionOf(revision), ...others };
+    return { position: BigInt(revision), ...others };
   }
   const codes = new Map([
     [412, "conflict"],
@@ -92,24 +92,24 @@ function refOf(path: string): ResourceRef {
   return namespace === "-" ? { kind, name } : { kind, namespace, name };
 }
 
-/** The object to store: the manifest, its reference and the envelope. */
-function objectOf({ ref, envelope }: StoredEntry): StoredObject {
+/** The object to store: the manifest, its reference, the envelope and the revision. */
+function objectOf({ ref, envelope, revision }: StoredEntry): StoredObject {
   const { format, payload } = decodeEnvelope(envelope);
   const value = (format === "json" ? k8sJson : k8sYaml).parse?.(payload) ?? null;
   const object = JSON.parse(new TextDecoder().decode(k8sJson.print?.(value))) as StoredObject;
   const { namespace } = ref;
-  const annotations = { envelope: Buffer.from(envelope).toString("base64") };
+  const annotations = { envelope: Buffer.from(envelope).toString("base64"), revision };
   const place = namespace === undefined ? {} : { namespace };
   return { ...object, metadata: { ...object.metadata, ...place, annotations } };
 }
 
-function entryOf(path: string, object: StoredObject, revision: number): StoredEntry {
-  const envelope = Buffer.from(object.metadata.annotations?.["envelope"] ?? "", "base64");
-  return { ref: refOf(path), envelope, revision: revisionOf(revision) };
-}
-
-function revisionOf(revision: number): Revision {
-  return `${revision}` as Revision;
+function entryOf(path: string, object: StoredObject): StoredEntry {
+  const { envelope = "", revision } = object.metadata.annotations ?? {};
+  return {
+    ref: refOf(path),
+    envelope: Buffer.from(envelope, "base64"),
+    revision: revision as Revision,
+  };
 }
 
 async function* eventsIn(
@@ -136,7 +136,7 @@ function eventOf({ revision, changes }: Step): FeedEvent {
     changes: changes.map(({ path, object }): StoreChange =>
       object === undefined
         ? { type: "remove", ref: refOf(path) }
-        : { type: "put", entry: entryOf(path, object, revision) },
+        : { type: "put", entry: entryOf(path, object) },
     ),
   };
 }

@@ -78,12 +78,13 @@ export class SchemaServer implements AsyncDisposable {
     for (const { changes } of this.#store(from).steps) this.#store(to).write(changes);
   }
 
-  /** Removes an object's annotations, which hold the envelope. */
-  loseAnnotations(store: string, path: string): void {
+  /** Removes the annotation that holds the envelope. */
+  loseEnvelope(store: string, path: string): void {
     const { present } = this.#store(store);
     const kept = present.get(path);
     if (kept === undefined) throw new Error(`there is no ${path}`);
-    const { annotations: _, ...metadata } = kept.object.metadata;
+    const { envelope: _, ...annotations } = kept.object.metadata.annotations ?? {};
+    const metadata = { ...kept.object.metadata, annotations };
     present.set(path, { ...kept, object: { ...kept.object, metadata } });
   }
 
@@ -123,10 +124,13 @@ async function answerOf(store: Store, path: string, request: IncomingMessage): P
   return write(store, { path, object }, request.headers["if-match"]);
 }
 
-/** The precondition is the expected revision or `absent`. */
+/** The precondition is the expected annotation `revision`, or `absent`. */
 function write(store: Store, change: Change, expected: string | undefined): Answer {
   const present = store.present.get(change.path);
-  if (expected !== undefined && expected !== String(present?.revision ?? "absent"))
+  if (
+    expected !== undefined &&
+    expected !== (present?.object.metadata.annotations?.["revision"] ?? "absent")
+  )
     return [412, "the object is another one"];
   if (change.object !== undefined || present !== undefined) store.write([change]);
   return [200, { revision: store.steps.length, replaced: present !== undefined }];

@@ -20,7 +20,7 @@ export function schemaSubject(server: SchemaServer): Subject {
       return open(survivor);
     },
     damage: {
-      truncate: async (context, ref) => server.loseAnnotations(storeOf(context), pathOf(ref)),
+      truncate: async (context, ref) => server.loseEnvelope(storeOf(context), pathOf(ref)),
     },
     manifest: {
       write: ({ kind, name, namespace, value, extra }) =>
