@@ -19,6 +19,14 @@ describe.skipIf(server === undefined)("ACLs", () => {
     expect(String(error)).not.toContain(token);
   });
 
+  test("without a token, a scratch store says which one the suite needs", async () => {
+    const address = `nomad://${new URL((await sandbox()).cluster.address).host}?scratch=first`;
+    const location = plugin.parse(address, { base: ".", environment: {} });
+    const error = await failureOf(location.open({ create: true, defaultNamespace: "default" }));
+    expect(error.code).toBe("permission_denied");
+    expect(error.message).toContain("set NOMAD_TOKEN to a management token");
+  });
+
   // Two runs of the suite, which has its own limits. Only a command that hangs reaches this one.
   const timeout = 600_000;
 
