@@ -1,8 +1,10 @@
 /** The commands name the member of a plugin that has returned the wrong shape. */
 
 import { execFile } from "node:child_process";
+import { writeFile } from "node:fs/promises";
 import { dirname } from "node:path";
 import { fileURLToPath } from "node:url";
+import { encodeSnapshot } from "@engenho/sdk";
 import { expect, test } from "vitest";
 import { engenho, fileWith } from "./support.ts";
 
@@ -26,10 +28,19 @@ test.for<[string, string]>([
   ["otherKinds: null", "parse must return otherKinds as an address"],
   ['otherKinds: ["Job"]', "parse must return otherKinds as an address"],
   ["open: () => createBackend(undefined, {})", "driver.load must be a function"],
+  ["apiResources: () => ({})", "apiResources must return an array"],
   ['apiResources: () => [{ kind: "Pod" }]', "apiResources must return each kind with"],
 ])("engenho get with %s", async ([members, says]) => {
   const backend = `--backend=mine=${await pluginWith(members)}`;
   expect((await engenho("get", "pods", "-s", "mine:a", backend)).stderr).toContain(says);
+});
+
+test("engenho restore with a kept resource that has no ref", async () => {
+  const backend = `--backend=mine=${await pluginWith('mustKeep: () => [{ name: "a" }]')}`;
+  const file = await fileWith("empty.snapshot", "");
+  await writeFile(file, encodeSnapshot([]));
+  const { stderr } = await engenho("restore", "mine:a", file, "--dry-run", backend);
+  expect(stderr).toContain("driver.mustKeep must return an array of { ref, reason }");
 });
 
 const suite = fileURLToPath(new URL("../../conformance/src/cli/bin.ts", import.meta.url));

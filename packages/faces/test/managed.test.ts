@@ -164,6 +164,15 @@ test("misplaced resources move into a cluster, but never into another namespace"
   expect([managed.resourceCount(), plain.resourceCount()]).toEqual([1, 1]);
 });
 
+test("nothing is moved out of a part that keeps a resource without naming its ref", async () => {
+  const managed = await cluster({ wouldKeep: async ({ removing }) => removing as never });
+  await managed.apply("json", manifest("ConfigMap", "owner", "shop"));
+  const routes = [{ namespaces: ["other"], backend: managed }];
+  const moving = mix({ routes, otherwise: await memory("plain"), misplaced: "move" });
+  await expect(moving).rejects.toThrow("an item has no ref");
+  expect(managed.resourceCount()).toBe(1);
+});
+
 test.each([
   ["a Namespace", manifest("Namespace", "other")],
   ["an owner of other objects", manifest("ConfigMap", "owner", "shop")],

@@ -11,6 +11,7 @@ import {
   type StoreBackend,
   writeJson,
 } from "@engenho/sdk";
+import { checkKept } from "@engenho/sdk/internal";
 import { definitionOf, referenceKind } from "../kinds/definitions.ts";
 import { defaultNamespace } from "../stores/open-options.ts";
 import { cancelDeletion, manifestOf } from "./cancel-deletion.ts";
@@ -69,7 +70,7 @@ export async function planRestore(
   const removing = missingRefs.filter((ref) => !isSkipped(ref));
   staying = staying.concat(missingRefs.filter(isSkipped));
 
-  const kept = [...((await store.wouldKeep?.({ removing, staying, writing: wanted })) ?? [])];
+  const kept = checkKept((await store.wouldKeep?.({ removing, staying, writing: wanted })) ?? []);
   const keptKeys = new Set(kept.map(({ ref }) => referenceKey(ref)));
   const findContent = contentFinder([...staying, ...kept.map(({ ref }) => ref)]);
   const carriedOver: SnapshotEntry[] = [];

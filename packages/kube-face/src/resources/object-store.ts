@@ -68,7 +68,8 @@ export class ObjectStore {
   /** Like {@link kinds}, but asks the backend again first. */
   async discover(): Promise<readonly Kind[]> {
     const resources: readonly ApiResource[] = (await this.backend.apiResources?.()) ?? [];
-    if (!resources.every(({ versions }) => Array.isArray(versions)))
+    if (!Array.isArray(resources)) throw new TypeError("apiResources must return an array");
+    if (!resources.every((resource) => Array.isArray(resource?.versions)))
       throw new TypeError("apiResources must return each kind with an array of versions");
     this.#reported = resources.flatMap(reportedKinds);
     if (this.simulates(definitionKind)) await this.catchUp(definitionKind);

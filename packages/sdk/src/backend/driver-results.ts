@@ -1,9 +1,9 @@
 /** Checks the results of the driver's methods that several parts of the SDK call. */
 
-import { type ApiResource, BackendError, type KeptResource } from "../contract/index.ts";
+import { BackendError, type KeptResource } from "../contract/index.ts";
 import type { Driver, LoadedStore } from "./driver.ts";
 import type { LoadedEntry } from "./stored-entry.ts";
-import { canIterate, listWith, typeName, wrongResult } from "./wrong-result.ts";
+import { canIterate, typeName, wrongResult } from "./wrong-result.ts";
 
 /** Where the entries of a change stream come from, for messages. */
 export const streamMembers = "driver.changes or log.readAfter";
@@ -31,10 +31,12 @@ export function checkHasReference(entry: LoadedEntry, member: string): void {
   throw new BackendError("internal", reason, { field: "ref" });
 }
 
-export function checkKept(kept: readonly KeptResource[]): readonly KeptResource[] {
-  return listWith("ref", kept, "driver.mustKeep", "an array of { ref, reason }");
-}
-
-export function checkApiResources(resources: readonly ApiResource[]): readonly ApiResource[] {
-  return listWith("kind", resources, "driver.apiResources", "an array of ApiResource");
+/** Call this before deleting, because an item without a `ref` would protect nothing. */
+export function checkKept(kept: Iterable<KeptResource>): KeptResource[] {
+  const member = "driver.mustKeep";
+  const shape = "an array of { ref, reason }";
+  if (!(Symbol.iterator in Object(kept))) throw wrongResult(member, shape, kept);
+  const items = [...kept];
+  if (items.every((item) => item?.ref !== undefined && item.ref !== null)) return items;
+  throw new BackendError("internal", `${member} must return ${shape}, but an item has no ref`);
 }

@@ -23,16 +23,3 @@ export function typeName(value: unknown): string {
 export function canIterate(value: unknown): boolean {
   return Symbol.iterator in Object(value) || Symbol.asyncIterator in Object(value);
 }
-
-/** Returns the items of any iterable. @throws BackendError unless each has the given field. */
-export function listWith<T>(
-  field: keyof T & string,
-  list: Iterable<T>,
-  member: string,
-  shape: string,
-): T[] {
-  if (!(Symbol.iterator in Object(list))) throw wrongResult(member, shape, list);
-  const items = [...list];
-  if (items.every((item) => (item?.[field] ?? null) !== null)) return items;
-  throw new BackendError("internal", `${member} must return ${shape}, but an item has no ${field}`);
-}

@@ -151,12 +151,6 @@ const mistakes: readonly Mistake[] = [
     use: restore,
   },
   {
-    says: "driver.apiResources must return an array",
-    results: [7, { secret }, map, [secret]],
-    driver: (result) => driverWith({ apiResources: async () => result }),
-    use: (store) => store.apiResources?.(),
-  },
-  {
     says: "driver.live must return { ready",
     results: [null],
     driver: (result) => driverWith({ live: async () => result }),
@@ -202,6 +196,16 @@ test.for<[string, object]>([
   await store.apiResources?.();
   await restore(store);
   expect(await store.get(ref("b"), "native")).toMatchObject({ ref: ref("b") });
+});
+
+test("a result that the SDK only passes on may lack fields", async () => {
+  const kinds = [{ referenceKind: "Job", plural: "jobs", versions: ["v1"] }];
+  const kept = [{ reason: "in use" }];
+  const store = await open(
+    driverWith({ apiResources: async () => kinds, mustKeep: async () => kept }),
+  );
+  expect(await store.apiResources?.()).toEqual(kinds);
+  expect(await store.wouldKeep?.({ removing: [], staying: [] })).toEqual(kept);
 });
 
 const objects = { list: () => ({ keys: [] }), get() {}, create: () => true, remove() {} };
