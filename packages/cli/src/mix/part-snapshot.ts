@@ -26,7 +26,11 @@ import { hasKey, type Layout, type Membership, routeOf } from "./rules/layout.ts
 /** In a snapshot only: says that it is of one part, although it has misplaced resources. */
 const partNote = "one part";
 
-/** Returns the snapshot's record, unless the snapshot is of a whole mix. */
+/**
+ * Returns the snapshot's record, unless the snapshot is of a whole mix. Normally that has no
+ * record, but old releases included the one of `otherwise`. Such a snapshot also has resources of
+ * other parts, and lacks `partNote`.
+ */
 export function recordOfPart(entries: readonly SnapshotEntry[]): MixRecord | undefined {
   const record = recordIn(entries);
   if (record?.notes.includes(partNote))

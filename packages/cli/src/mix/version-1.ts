@@ -19,6 +19,7 @@ interface Layout1 extends Pick<
   /** A store with a lower generation is an old copy of a part. */
   readonly oldest: number;
   readonly parts: readonly Part1[];
+  /** The routes before the last change. */
   readonly previous: { readonly routes: readonly RecordedRoute[] } | null;
 }
 

@@ -1,4 +1,17 @@
-/** What the parts remember about their mix. docs/formats.md describes it. */
+/**
+ * What the parts remember about their mix. These types are a stored format: version 2 of the mix
+ * record.
+ *
+ * The parts cannot be written atomically, so a change takes two rounds of conditional writes, each
+ * in the order of `parts`:
+ *
+ * 1. Each part gets the new `stamp`, with the old one in `replaces`. After a crash in this round,
+ *    the parts that still have the old stamp remain valid.
+ * 2. Each part gets an empty `replaces`. A store with the old stamp is now an old copy.
+ *
+ * A move or restore makes one change when it starts, and one when it ends. With a shared part, a
+ * move makes a third between copying and deleting, so that a failover can be detected.
+ */
 
 import { redactAddress, type ResourceRef } from "@engenho/sdk";
 
@@ -17,9 +30,12 @@ export interface RecordedPart {
   readonly id: string;
   /** As the cluster file spells it, without secrets. */
   readonly address: string;
-  /** The `key` of each spelling of its location. The last one belongs to `address`. */
+  /**
+   * The plugin's `key` for each address that is known to reach the store, as when its server has
+   * two names. The last one belongs to `address`.
+   */
   readonly keys: readonly string[];
-  /** Earlier keys that were not examined. Each may be another spelling, or an old copy. */
+  /** Keys of earlier addresses that could not be opened. Each may lead here, or to an old copy. */
   readonly earlierKeys: readonly string[];
   /** If false, the part is recognized by its key or address. */
   readonly hasRecord: boolean;
@@ -27,8 +43,12 @@ export interface RecordedPart {
 
 /** The whole mix. The parts are written one by one, so their copies can differ after a crash. */
 export interface Layout {
+  /** The mix's random id. */
   readonly mix: string;
-  /** Picks the newest copy. Only `stamp` decides whether two parts belong together. */
+  /**
+   * Rises with each round of writes, and so picks the newest copy. Only `stamp` decides whether two
+   * parts belong together.
+   */
   readonly generation: number;
   /** Random, and new with every change. */
   readonly stamp: string;
@@ -37,11 +57,11 @@ export interface Layout {
   readonly parts: readonly RecordedPart[];
   /** The last one stands for `otherwise`. */
   readonly routes: readonly RecordedRoute[];
-  /** Identifies the host, cluster file and face that made the change. */
+  /** A hash of the host, cluster file and face that made the change. */
   readonly writer: string;
   /** Whether the parts had resources before they had records. */
   readonly isAdopted: boolean;
-  /** Routes of version 1, whose files have left no notes. */
+  /** Routes of version 1, whose files have left no notes. A file with them counts as outdated. */
   readonly earlierRoutes: readonly (readonly RecordedRoute[])[];
   /** The addresses of the stores that have been retired or forgotten. */
   readonly formerAddresses: readonly string[];
@@ -54,10 +74,14 @@ export interface Layout {
  * and its record only shows the loss of all parts.
  */
 export interface Membership {
+  /** This store's random id. */
   readonly part: string;
-  /** Null until every new part has its id. */
+  /** Null until every new part has its id, so that none looks lost after a crash. */
   readonly layout: Layout | null;
-  /** A random mark while a copy is about to take this store's place. Any writer clears it. */
+  /**
+   * A random mark while a copy is about to take this store's place. Any writer to this store clears
+   * it, which cancels the replacement.
+   */
   readonly leaving?: string;
 }
 
