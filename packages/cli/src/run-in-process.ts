@@ -1,8 +1,8 @@
 /** Connects the command to the streams and signals of this process, and runs it. */
 
-import { once } from "node:events";
 import { onFirstSignal } from "./terminal/first-signal.ts";
 import { main } from "./main.ts";
+import { untilRoom } from "./terminal/until-room.ts";
 import { visible } from "./terminal/visible.ts";
 
 // A closed pipe (`| head`) ends a watch, but must not interrupt an apply or delete.
@@ -28,12 +28,6 @@ function untilInterrupted(): Promise<void> {
   return ended.promise;
 }
 
-async function drained(signal: AbortSignal): Promise<void> {
-  // The listener above handles errors.
-  if (process.stdout.writableNeedDrain)
-    await once(process.stdout, "drain", { signal }).catch(() => {});
-}
-
 /** Truncates the line, because only the last row of a wrapped line could be erased. */
 function status(line: string): void {
   process.stderr.write(`\r\u001b[K${line.slice(0, (process.stderr.columns || 80) - 1)}`);
@@ -41,7 +35,7 @@ function status(line: string): void {
 
 process.exitCode = await main(process.argv.slice(2), {
   print: (line) => void process.stdout.write(`${line}\n`),
-  drained,
+  drained: (signal) => untilRoom(process.stdout, signal),
   log: (line) => void process.stderr.write(`${line}\n`),
   ...(process.stderr.isTTY && process.env["TERM"] !== "dumb" && { status }),
   environment: process.env,
