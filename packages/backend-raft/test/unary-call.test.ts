@@ -1,5 +1,8 @@
-/** Calls to a server that responds in ways that etcd never does. */
+/** Calls to a server that responds in ways that etcd seldom or never does. */
 
+import { once } from "node:events";
+import { constants, createServer } from "node:http2";
+import type { AddressInfo } from "node:net";
 import {
   credentials,
   Client,
@@ -10,7 +13,7 @@ import {
   type ServiceDefinition,
 } from "@grpc/grpc-js";
 import { ManualClock } from "@engenho/testbed";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { rangeCall } from "../src/etcd/messages.ts";
 import { startCall } from "../src/etcd/unary-call.ts";
 
@@ -64,4 +67,28 @@ test("a cancelled call rejects and says that the client cancelled it", async () 
   call.cancel();
   const details = "Cancelled on client";
   await expect(call.answer).rejects.toMatchObject({ code: status.CANCELLED, details });
+});
+
+test.each([
+  ["before the deadline is a cancellation", 999, status.CANCELLED],
+  ["at the deadline is a timeout", 1_000, status.DEADLINE_EXCEEDED],
+])("a server's reset %s", async (_, resetAt, code) => {
+  const clock = new ManualClock();
+  const now = vi.spyOn(clock, "now").mockReturnValue(0);
+  const server = createServer().listen(0, "127.0.0.1");
+  server.on("stream", (stream) => {
+    // Time passes without firing the timers, as in a blocked process.
+    now.mockReturnValue(resetAt);
+    stream.close(constants.NGHTTP2_CANCEL);
+  });
+  await once(server, "listening");
+  const { port } = server.address() as AddressInfo;
+  const client = new Client(`127.0.0.1:${port}`, credentials.createInsecure());
+  onTestFinished(() => {
+    client.close();
+    server.close();
+  });
+  const context = { metadata: new Metadata(), clock, deadline: 1_000 };
+  const call = startCall(client.getChannel(), rangeCall, { key: Buffer.from("key") }, context);
+  await expect(call.answer).rejects.toMatchObject({ code });
 });

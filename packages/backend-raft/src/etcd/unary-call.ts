@@ -73,7 +73,11 @@ export function startCall<Request, Response>(
       },
       onReceiveStatus({ code, details, metadata: trailers }) {
         limit.clear();
-        if (code !== status.OK) reject(serviceError(code, details, trailers));
+        // etcd cancels a call at its deadline, which a busy process can see before its timer.
+        const isLate = transfer === undefined && clock.now() >= deadline;
+        if (code === status.CANCELLED && isLate)
+          reject(serviceError(status.DEADLINE_EXCEEDED, "Deadline exceeded", trailers));
+        else if (code !== status.OK) reject(serviceError(code, details, trailers));
         else if (found !== undefined) resolve(found);
         else {
           const why = failure?.message ?? "the response is empty";
