@@ -26,6 +26,21 @@ const fail = (): never => {
 const hang = (): Promise<never> => new Promise(() => {});
 
 describe("the schedule", () => {
+  test("keeps the largest restore away from the largest writes", async () => {
+    const steps: string[] = [];
+    const check = async (): Promise<void> => {
+      steps.push("start");
+      await sleep(50);
+      steps.push("end");
+    };
+    const large = requirements.filter(({ id }) => id === "CORE-125" || id === "CORE-126");
+    await runAll(
+      large.map((each) => Object.assign({}, each, { check })),
+      fakeSubject(),
+    );
+    expect(steps).toEqual(["start", "end", "start", "end"]);
+  });
+
   test("runs every short requirement before any stress requirement", () => {
     const tasks = schedule(requirements.map((each) => ({ requirement: each })));
     const isStress = tasks

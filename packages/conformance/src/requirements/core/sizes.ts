@@ -54,6 +54,8 @@ export const sizeRequirements: readonly Requirement[] = [
     fix: "Split a long batch or restore into several statements of one transaction, and keep each write's `expected` and result with it. Read every page, also of one commit's changes. Throw `too_large` if the system cannot restore that much.",
     cost: "stress",
     handles: 3,
+    // Its restore keeps the process and the server so busy that other checks' writes can time out.
+    runsAlone: true,
     reliesOn: [...smallerChecks, "CORE-118"],
     check: limitScenario(
       // Each of two handles then has more writes than the default batch of `batchWrites`.
