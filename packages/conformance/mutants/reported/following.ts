@@ -137,13 +137,26 @@ export const followingMutants: readonly Mutant[] = [
     breaks: ["EXT-016"],
     make: remote((inner, _handle, reached) => {
       let losses = 0;
+      let isLost = false;
       return {
+        async sync() {
+          const position = await inner.sync();
+          isLost = false;
+          return position;
+        },
         async *follow(from, signal) {
+          // The SDK also restarts the stream if its periodic `sync` happens to meet the outage. On
+          // a slow machine, that would often cure the bug before it shows.
+          if (isLost) {
+            await aborted(signal);
+            return;
+          }
           try {
             yield* inner.follow(from, signal);
           } catch (error) {
             if (signal.aborted) return;
             if (++losses > mostLostSubscriptions) throw error;
+            isLost = true;
             reached();
             await aborted(signal);
           }
