@@ -13,6 +13,7 @@ import {
 } from "../src/index.ts";
 import { memoryDriver } from "./correct/systems.ts";
 import { creations, lockFileSubject } from "./fixtures/lock-file.ts";
+import { runCommand } from "./support/run-command.ts";
 
 function run(subject: Subject, options: RunOptions = { quick: true }): Promise<Report> {
   return runSuite([subject], requirements, {
@@ -44,6 +45,16 @@ test.each(Object.entries(creations))("a lock file from %s fails a quick run", as
   expect(exitStatus).toBe(1);
   expect(fs.promises.open).toBe(open);
 });
+
+test.each(["1", "2"])(
+  "so does one from a writeFile that was saved on import (%s workers)",
+  async (workers) => {
+    const args = ["--quick", "--filter", "CORE-001,CORE-017", "--workers", workers];
+    const { status, stdout } = await runCommand(["test/fixtures/saved-write-file.ts", ...args]);
+    expect(stdout).toContain("simultaneous opens of an exclusive store gave more than one handle");
+    expect(status).toBe(1);
+  },
+);
 
 test("a smoke run races only if the failure is listed", async () => {
   const lockFile = lockFileSubject(creations.open);

@@ -3,6 +3,13 @@
 import fs from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
 import { fileURLToPath } from "node:url";
+import {
+  type Call,
+  copyInSteps,
+  removeInSteps,
+  type Wrapper,
+  writeFileInSteps,
+} from "./in-steps.ts";
 
 export interface FileCall {
   /** The function's name, without `Sync`. */
@@ -75,16 +82,22 @@ function pathOf(file: unknown): string | undefined {
   return typeof file === "string" ? file : undefined;
 }
 
-function wrap(owner: object, style: "sync" | "callback" | "promise" | "handle"): void {
+function wrap(
+  owner: object,
+  style: "sync" | "callback" | "promise" | "handle",
+  inSteps: Readonly<Record<string, Wrapper>> = {},
+): void {
   for (const name of names) {
     const key = style === "sync" ? `${name}Sync` : name;
     const original = Reflect.get(owner, key) as ((...args: unknown[]) => unknown) | undefined;
     if (original === undefined) continue;
+    const split = inSteps[name];
     // A proxy keeps the symbols that `promisify` reads.
     const wrapped = new Proxy(original, {
       apply(target, self, args: unknown[]) {
         const error = notify(name, style === "handle" ? [] : args);
-        if (error === undefined) return Reflect.apply(target, self, args);
+        const call: Call = (given) => Reflect.apply(target, self, given);
+        if (error === undefined) return split === undefined ? call(args) : split(call, args);
         if (style === "sync") throw error;
         if (style === "callback") return process.nextTick(args.at(-1) as () => void, error);
         return Promise.reject(error);
@@ -100,8 +113,8 @@ export async function interceptFileCalls(): Promise<void> {
   const handle = await fs.promises.open(process.execPath);
   wrap(Object.getPrototypeOf(handle) as object, "handle");
   await handle.close();
-  wrap(fs, "sync");
-  wrap(fs, "callback");
-  wrap(fs.promises, "promise");
+  wrap(fs, "sync", { rm: removeInSteps });
+  wrap(fs, "callback", { writeFile: writeFileInSteps, cp: copyInSteps });
+  wrap(fs.promises, "promise", { cp: copyInSteps });
   syncBuiltinESMExports();
 }

@@ -7,15 +7,18 @@ import fs from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
 import { setTimeout as sleep } from "node:timers/promises";
 import { currentScope, runOutsideScopes } from "../leaks/requirement-scope.ts";
-
-type Call = (args: readonly unknown[]) => unknown;
-type Wrapper = (call: Call, args: readonly unknown[]) => unknown;
+import { type Call, isContent, type Wrapper, writeFileInSteps } from "./in-steps.ts";
 
 /** More turns of the event loop than reading a file takes, however long each of them is. */
 const delayTurns = 10;
 
 const slowedScopes = new Set<unknown>();
 let restorers: readonly (() => void)[] = [];
+
+// This wrapper comes before the subject loads, and stays, because `promisify` and fs-extra keep the
+// function that they find.
+wrap(fs, "writeFile", writeFileInSteps);
+syncBuiltinESMExports();
 
 /** During the action, the current check, and no other, waits after it has created a file. */
 export async function withSlowWrites<T>(action: () => Promise<T>): Promise<T> {
@@ -26,6 +29,7 @@ export async function withSlowWrites<T>(action: () => Promise<T>): Promise<T> {
       wrap(fs, "open", callBackLater),
       wrap(fs.promises, "open", resolveLater),
       wrap(fs.promises, "writeFile", supplyDataLater),
+      wrap(fs.promises, "appendFile", supplyDataLater),
     ];
     syncBuiltinESMExports();
   }
@@ -56,7 +60,7 @@ function wrap(owner: object, name: string, wrapper: Wrapper): () => void {
   };
 }
 
-/** The callback form of `writeFile` calls this `open` too. */
+/** Streams and `writeFileInSteps` call this `open` too. */
 function callBackLater(call: Call, args: readonly unknown[]): unknown {
   const callback = args.at(-1);
   if (!mayCreate(args[1]) || typeof callback !== "function") return call(args);
@@ -81,7 +85,7 @@ function mayCreate(flags: unknown): boolean {
 /** `writeFile` creates the file before it asks an iterable for the data. */
 function supplyDataLater(call: Call, args: readonly unknown[]): unknown {
   const [path, data, options] = args;
-  if (typeof data !== "string" && !(data instanceof Uint8Array)) return call(args);
+  if (!isContent(data)) return call(args);
   async function* late(): AsyncGenerator {
     await delay();
     yield data;
