@@ -29,7 +29,7 @@ const subject = fakeSubject({
 
 /** A stream that may pose as a terminal, and a way to read what was written to it. */
 function stream(isTTY: boolean, columns = 80) {
-  const through = Object.assign(new PassThrough(), { isTTY, columns });
+  const through = Object.assign(new PassThrough({ encoding: "utf8" }), { isTTY, columns });
   return { through, written: () => String(through.read() ?? "") };
 }
 
