@@ -115,7 +115,9 @@ test.each([
     ids: ["CORE-013", "CORE-030", "CORE-117"],
     knownFailures: { "CORE-013": "accepted" },
   });
-  expect(Object.fromEntries(report.requirements.map(({ id, status }) => [id, status]))).toEqual({
+  const statuses = Object.fromEntries(report.requirements.map(({ id, status }) => [id, status]));
+  const reasons = report.requirements.map(({ id, message = "" }) => `${id}: ${message}`);
+  expect(statuses, reasons.join("\n")).toEqual({
     "CORE-013": "known-failure",
     "CORE-030": longKeys,
     "CORE-117": "known-failure",

@@ -25,7 +25,7 @@ export async function assertProperty<T extends readonly [unknown, ...unknown[]]>
   holds: (...values: T) => Promise<void>,
   { seed, numRuns }: PropertySettings,
 ): Promise<void> {
-  const history = currentScope()?.history;
+  const { history, keepFailure } = currentScope() ?? {};
   let runsLeft = Infinity;
   let deadline = Infinity;
   const property = fc.asyncProperty(
@@ -39,6 +39,8 @@ export async function assertProperty<T extends readonly [unknown, ...unknown[]]>
       } catch (error) {
         history?.markFailedRun(error, since);
         if (runsLeft === Infinity) {
+          // Later runs use the same store, so their failures may be consequences of this one.
+          keepFailure?.(error);
           runsLeft = shrinkingRuns;
           deadline = performance.now() + shrinkingLimitMs;
         }

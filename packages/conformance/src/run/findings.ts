@@ -10,7 +10,7 @@ import type { HistoryPosition } from "../stores/history/call-history.ts";
 import { lowFileLimit } from "../stores/leaks/open-files.ts";
 import type { MeasureSlowness, RequirementScope } from "../stores/leaks/requirement-scope.ts";
 import type { Closing } from "../stores/open-stores.ts";
-import { ExcusedTimeout, OtherStoreSignal } from "../stores/skip-signal.ts";
+import { ExcusedTimeout, isSkip, OtherStoreSignal } from "../stores/skip-signal.ts";
 import type { CallLog } from "../stores/timing/call-log.ts";
 import { formatDuration, mostProgress } from "../stores/timing/deadline.ts";
 import { LimitError } from "../stores/timing/result-timeout.ts";
@@ -25,8 +25,24 @@ export interface Finding extends Problem {
   readonly at?: HistoryPosition;
   /** Whether it is an expired time limit, and not a wrong answer. */
   readonly isTimeLimit?: boolean;
+  /** Set if no delay can explain it. */
+  readonly isWrongAnswer?: true;
   /** What was thrown. */
   readonly error?: unknown;
+}
+
+/** Whether no delay so far can explain what a check threw. */
+export function isWrongAnswer(error: unknown, calls: CallLog): boolean {
+  const chain = causeChain(error);
+  if (isSkip(error) || chain.some((each) => each instanceof LimitError)) return false;
+  const late = [...calls.timeouts, ...calls.starved.keys()];
+  if (chain.some((each) => calls.prompt.has(each) && !late.includes(each))) return true;
+  const message = errorLine(error);
+  return !late.some((each) => quotes(message, each));
+}
+
+export function wrongAnswerFinding(error: unknown, calls: CallLog): Finding {
+  return { ...factsOf(error, calls), isWrongAnswer: true };
 }
 
 /** Describes what a check threw. Load comes in bursts, so call it at once. */
@@ -35,8 +51,8 @@ export function errorFinding(
   calls: CallLog,
   measureSlowness: MeasureSlowness,
 ): Finding {
+  if (isWrongAnswer(error, calls)) return wrongAnswerFinding(error, calls);
   const chain = causeChain(error);
-  const at = calls.history.positionOf(chain);
   const excused = chain.find((each) => each instanceof ExcusedTimeout);
   if (excused !== undefined)
     return {
@@ -44,17 +60,26 @@ export function errorFinding(
       message: excused.message,
       excuse: excused.excuse,
       ...(excused instanceof OtherStoreSignal && { hasOtherStore: true }),
-      at,
+      at: calls.history.positionOf(chain),
     };
 
-  const message = errorLine(error);
-  const hasTimedOut = [...calls.timeouts].some((each) => quotes(message, each));
+  const facts = factsOf(error, calls);
+  const hasTimedOut = [...calls.timeouts].some((each) => quotes(facts.message, each));
+  return {
+    ...facts,
+    isTimeLimit: hasTimedOut || chain.some((each) => each instanceof LimitError),
+    excuse: hasTimedOut ? measureSlowness() : undefined,
+  };
+}
+
+function factsOf(error: unknown, calls: CallLog): Finding {
+  const at = calls.history.positionOf(causeChain(error));
   const scenario = error instanceof ScenarioError ? error : undefined;
   const [first, second] = at.store?.entries ?? [];
   const hasNotOpened = first?.name === "open" && first.isRejected && second === undefined;
   return {
     ...symptomOf(error),
-    message,
+    message: errorLine(error),
     ...(isBinding(error) && { level: "MUST" }),
     shrinksTo: scenario?.otherErrors.map((each) => ({
       ...symptomOf(each),
@@ -65,8 +90,6 @@ export function errorFinding(
     details: errorDetails(error),
     at,
     error,
-    isTimeLimit: hasTimedOut || chain.some((each) => each instanceof LimitError),
-    excuse: hasTimedOut ? measureSlowness() : undefined,
   };
 }
 
@@ -154,13 +177,14 @@ export function blameStream(
 
 /** What, other than the backend, explains a finding. */
 export function excuseFor(
-  { excuse, message, isTimeLimit }: Finding,
+  finding: Finding,
   calls: CallLog,
   hasServerStalled: boolean,
 ): string | undefined {
+  const { excuse, message, isTimeLimit } = finding;
   if (excuse !== undefined) return excuse;
   const starvedMs = [...calls.starved].find(([error]) => quotes(message, error))?.[1];
-  if (starvedMs !== undefined)
+  if (starvedMs !== undefined && finding.isWrongAnswer !== true)
     return `a hook or another check blocked the process for ${formatDuration(starvedMs)}`;
   // The hook uses no relay. That of an object store calls the author's `remove`, see CORE-123.
   if (isTimeLimit === true && hasServerStalled)

@@ -26,12 +26,13 @@ import {
   closingFindings,
   excuseFor,
   type Finding,
+  isWrongAnswer,
   leakFinding,
   strayFinding,
   timeoutFinding,
 } from "./findings.ts";
 import type { PreparedSubject } from "./prepare/prepare-subject.ts";
-import { type CheckRecord, runCheck } from "./run-check.ts";
+import { addFinding, type CheckRecord, runCheck } from "./run-check.ts";
 import type { Task } from "./schedule.ts";
 import { withTrace } from "./trace/with-trace.ts";
 
@@ -70,6 +71,9 @@ export async function runAttempt(
     calls,
     isOver: false,
   };
+  scope.keepFailure = (error) => {
+    if (isWrongAnswer(error, calls)) record.wrongAnswer = { error };
+  };
 
   const started = performance.now();
   const ending = await runInScope(scope, () => {
@@ -86,7 +90,7 @@ export async function runAttempt(
   }
 
   const { findings } = record;
-  if (ending === timedOut) findings.push(timeoutFinding(scope, calls));
+  if (ending === timedOut) addFinding(record, timeoutFinding(scope, calls));
   const hasHungCall = ending === timedOut && calls.pending(timeoutMs / 2) !== undefined;
   const failedStores = findings.flatMap(({ at }) => lineage(at?.store));
   const keptStores = settings.keep ? stores.keep(failedStores.map((each) => each.directory)) : [];

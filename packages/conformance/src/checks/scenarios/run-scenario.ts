@@ -75,18 +75,17 @@ export async function runScenario(
   const { replay: only } = context;
   const result = await runSteps(context, seed, only === undefined ? all : selectSteps(all, only));
   if (!("error" in result)) return result;
-  const {
-    error,
-    steps,
-    trace,
-    otherErrors = [],
-  } = only === undefined ? await shrink(context, seed, result) : result;
-  const selection = steps.map(({ index, size }) => `${index}x${size}`).join(",");
-  throw Object.assign(new ScenarioError(errorLine(error), trace, `${number}:${selection}`), {
-    cause: error,
-    otherErrors,
-    inSetUp: steps.every(({ isSetUp }) => isSetUp) && !script.every(({ isSetUp }) => isSetUp),
-  });
+  const errorOf = ({ error, steps, trace, otherErrors = [] }: Failure): ScenarioError => {
+    const selection = steps.map(({ index, size }) => `${index}x${size}`).join(",");
+    return Object.assign(new ScenarioError(errorLine(error), trace, `${number}:${selection}`), {
+      cause: error,
+      otherErrors,
+      inSetUp: steps.every(({ isSetUp }) => isSetUp) && !script.every(({ isSetUp }) => isSetUp),
+    });
+  };
+  if (only !== undefined) throw errorOf(result);
+  const keep = (failure: Failure): void => currentScope()?.keepFailure?.(errorOf(failure));
+  throw errorOf(await shrink(context, seed, result, keep));
 }
 
 /** The steps and sizes that a `--scenario` argument such as `12:0x1,7x30` names. */
@@ -152,8 +151,15 @@ async function runSteps(
 /**
  * Drops steps while the scenario still fails, then finds each step's smallest failing size, which
  * is often a backend limit.
+ *
+ * @param keep Receives each form that fails with the first cause.
  */
-async function shrink(context: ScenarioContext, seed: number, first: Failure): Promise<Failure> {
+async function shrink(
+  context: ScenarioContext,
+  seed: number,
+  first: Failure,
+  keep: (failure: Failure) => void,
+): Promise<Failure> {
   // Another attempt would double a wait that is long already.
   if (first.error instanceof LimitError && first.error.limitMs > longWaitMs) return first;
   const { hasKnownFailures } = context;
@@ -167,7 +173,8 @@ async function shrink(context: ScenarioContext, seed: number, first: Failure): P
   if (hasKnownFailures) freeAttempts = countedAttempts;
   const otherErrors: unknown[] = [];
   let smallest = first;
-  let reported = first;
+  let reported = { ...first, otherErrors };
+  keep(reported);
   const fails = async (steps: readonly SeededStep[]): Promise<boolean> => {
     if (freeAttempts-- <= 0 && performance.now() >= deadline) return false;
     const result = await runSteps(context, seed, steps).catch((error: unknown) => {
@@ -176,9 +183,14 @@ async function shrink(context: ScenarioContext, seed: number, first: Failure): P
     });
     if (result === undefined || !("error" in result)) return false;
     // The report keeps the first cause. Another one may show that it is a symptom of a known bug.
-    if (hasSameCause(result.error, first.error)) reported = result;
-    else if (hasKnownFailures) otherErrors.push(result.error);
-    else return false;
+    if (hasSameCause(result.error, first.error)) {
+      reported = { ...result, otherErrors };
+      keep(reported);
+    } else if (hasKnownFailures) {
+      otherErrors.push(result.error);
+    } else {
+      return false;
+    }
     if (result.error instanceof LimitError) freeAttempts = 0;
     smallest = result;
     return true;
@@ -197,5 +209,5 @@ async function shrink(context: ScenarioContext, seed: number, first: Failure): P
       if (!(await fails(smallest.steps.with(i, { ...current, size })))) passing = size;
     }
   }
-  return { ...reported, otherErrors };
+  return reported;
 }

@@ -8,7 +8,7 @@ import { historyLines } from "./history-lines.ts";
 import { drawTimeline } from "./timeline.ts";
 
 export function withTrace(finding: Finding, stores: OpenStores): ProblemWithErrors {
-  const { at, isTimeLimit: _isTimeLimit, error, ...facts } = finding;
+  const { at, isTimeLimit: _isTimeLimit, isWrongAnswer: _isWrongAnswer, error, ...facts } = finding;
   const errors = errorsBehind(finding, stores.hookErrors);
   const problem = { ...facts, errors, message: stores.withoutPaths(facts.message) };
   const history = failedHistoryOf(error);

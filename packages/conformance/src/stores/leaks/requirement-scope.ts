@@ -37,6 +37,8 @@ export interface RequirementScope {
   readonly driverWork: Set<string>;
   /** The calls on its stores, for the trace of a failure. */
   history?: CallHistory;
+  /** Takes a failure that the check is about to shrink, so that a later timeout cannot hide it. */
+  keepFailure?: (error: unknown) => void;
   /** The requirements that the user skips, or lists as known failures. */
   waived?: readonly string[] | undefined;
   /** Whether the run is a smoke run at its own size. */

@@ -22,12 +22,18 @@ const timeoutCodes: ReadonlySet<ErrorCode> = new Set(["timeout", "unavailable", 
 export class CallLog {
   readonly #pending = new Set<HistoryEntry>();
   readonly #settled = new Map<string, { count: number; milliseconds: number }>();
+  readonly #storesWithLateErrors = new WeakSet<StoreHistory>();
   /** Whether `close` stopped waiting for a write that may still be in flight. */
   hasGivenUp = false;
   /** The errors of calls that the backend itself gave up on after a long wait. */
   readonly timeouts: Set<Error> = new Set();
   /** Errors of calls and opens during most of which this process was blocked, with that time. */
   readonly starved: Map<Error, number> = new Map();
+  /**
+   * Untranslated errors that came too soon for a timeout, as did all earlier errors of their store.
+   * After a timeout, a client may repeat its error at once.
+   */
+  readonly prompt: WeakSet<Error> = new WeakSet();
   readonly history: CallHistory = new CallHistory(blockedMs);
 
   /** Returns a proxy for the backend that records its calls in the history of its store. */
@@ -49,7 +55,7 @@ export class CallLog {
           if (!verbs.test(name)) return store.follow(entry, invoke);
           this.#pending.add(entry);
           noteLastCall(name);
-          return store.follow(entry, invoke, () => this.#end(entry));
+          return store.follow(entry, invoke, () => this.#end(entry, store));
         };
         noted.set(own, call);
         return call;
@@ -72,7 +78,10 @@ export class CallLog {
   }
 
   /** If a call or open has just rejected, notes whether time may be the reason. */
-  noteRejection({ type, result, startedMs, blockedBeforeMs }: HistoryEntry): void {
+  noteRejection(
+    { type, result, startedMs, blockedBeforeMs }: HistoryEntry,
+    store: StoreHistory,
+  ): void {
     if (!(result instanceof Error)) return;
     this.hasGivenUp ||= BackendError.is(result, "closed") && result.outcome === "unknown";
     if (BackendError.is(result) && !timeoutCodes.has(result.code)) return;
@@ -82,6 +91,8 @@ export class CallLog {
     // The SDK reports a change stream that stays silent for `feedTimeoutMs` as `unavailable`.
     const hasCode = BackendError.is(result) && result.code !== "internal";
     if (type === "call" && hasCode && tookMs >= shortestTimeoutMs) this.timeouts.add(result);
+    if (tookMs >= shortestTimeoutMs / 2) this.#storesWithLateErrors.add(store);
+    if (!hasCode && !this.#storesWithLateErrors.has(store)) this.prompt.add(result);
   }
 
   /** Describes the verb that took the most time, such as `700 calls of apply (43 ms each)`. */
@@ -104,9 +115,9 @@ export class CallLog {
     return false;
   }
 
-  #end(entry: HistoryEntry): void {
+  #end(entry: HistoryEntry, store: StoreHistory): void {
     noteCallEnd();
-    this.noteRejection(entry);
+    this.noteRejection(entry, store);
     this.#pending.delete(entry);
     if (!this.#hasOvertaken(entry)) noteProgress();
     const sum = this.#settled.get(entry.name) ?? { count: 0, milliseconds: 0 };
