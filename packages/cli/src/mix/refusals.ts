@@ -63,6 +63,11 @@ function refusalOf(
 ): { readonly clauses: readonly string[]; readonly losses: readonly string[] } {
   const { problems } = decision;
   const clauses = problems.flatMap((one) => describe(parts, decision, one) ?? []);
+  // A server with the old routes may have written them after the move.
+  if (problems.some(({ code }) => code === "stale"))
+    clauses.push(
+      "the leftovers may be newer than the mix's copies: save them, and compare them once the mix opens",
+    );
   const isLoss = problems.some(({ code }) => ["missing", "old", "restoring"].includes(code));
   if (isLoss && findProblems(decision, true).length === 0) {
     const command = `engenho restore ${shellWord(parts.face.address)} SNAPSHOT --replace`;

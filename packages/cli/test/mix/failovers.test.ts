@@ -109,6 +109,17 @@ test("the refusal of an old backup during a move says that deleted resources ret
   expect(outage.refusals).toEqual([expect.stringContaining("brings back the deleted resources")]);
 });
 
+test("a refusal says that the leftovers in an old part may be the newer versions", async () => {
+  const outage = await move();
+  const promote = stopReplica(["vol:a"]);
+  await outage.finish(outage.moveCommand);
+  promote();
+  await write("vol:a", "Secret default/x", 2);
+  expect((await outage.run(outage.moveCommand)).output).toMatch(
+    /gone back in time.*Secret default\/x.*may be newer.*compare them.*delete them in vol:a/s,
+  );
+});
+
 test("two old copies are not both told to delete a resource", async () => {
   const outage = await Outage.of(await workspace(), ["vol:a", "vol:b", "vol:c"]);
   outage.route(["vol:b", "vol:b", "vol:c"]);
