@@ -6,7 +6,9 @@ import { globSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { relative } from "node:path";
 import { type TestProjectInlineConfiguration, defineConfig } from "vitest/config";
+import { testEnvironment } from "./tools/run/test-environment.mjs";
 import { PackagingFirst } from "./tools/tests/packaging-first.ts";
+import { patchFiles } from "./tools/tests/patch-files.ts";
 import { QuickSummary } from "./tools/tests/quick-summary.ts";
 import { slowFiles } from "./tools/tests/slow-files.ts";
 import { TestTimes } from "./tools/tests/test-times.ts";
@@ -16,10 +18,21 @@ type ProjectOptions = NonNullable<TestProjectInlineConfiguration["test"]>;
 /** Set by a plain `npm test`, which prints little unless a test fails. */
 const isQuick = process.env["QUICK"] === "true";
 
+/** The run on the newest Node has the quick files, and the tests of the patches of Node. */
+const addsPatches = process.env["QUICK"] === "with-patches";
+
+// Workers, global set-ups and all that they start inherit from this process.
+for (const [name, value] of Object.entries(testEnvironment(process.env, { installs: !isQuick }))) {
+  if (value === undefined) delete process.env[name];
+  else process.env[name] = value;
+}
+
 /** Outside Linux, `npm test` names the portable files instead. */
 const leftOut =
-  isQuick && process.platform === "linux"
-    ? globSync(slowFiles, { cwd: import.meta.dirname, exclude: ["**/node_modules"] })
+  (isQuick || addsPatches) && process.platform === "linux"
+    ? globSync(slowFiles, { cwd: import.meta.dirname, exclude: ["**/node_modules"] }).filter(
+        (file) => isQuick || !patchFiles.includes(file),
+      )
     : [];
 
 const measuresCoverage = process.argv.includes("--coverage");
@@ -156,7 +169,8 @@ const projects: readonly TestProjectInlineConfiguration[] = [
   project("bench", { testTimeout: hangsMs }),
   project("tests/repository", { isolate: false }),
   project("tests/docs", { testTimeout: hangsMs }),
-  project("tests/interop", { env: unsynced, testTimeout: hangsMs }),
+  // The rows of lost-connections.test.ts mostly wait.
+  project("tests/interop", { env: unsynced, testTimeout: hangsMs, maxConcurrency: 12 }),
   project("tests/platforms", { testTimeout: hangsMs }),
   project("tests/programs", { testTimeout: 1_800_000 }),
   project("tests/released", { include: ["*.test.ts"] }),

@@ -30,6 +30,9 @@ if (task === undefined || problem !== undefined) {
   const temporary = temporaryDirectory(own);
   if (temporary !== own) console.log(`Temporary files go to ${temporary}: ${own} is memory.`);
   process.env.TMPDIR = temporary;
+  // Only a task may say which tests run, and whether the build is current.
+  delete process.env.QUICK;
+  delete process.env.BUILT;
   // Tests start hundreds of processes, each of which would strip the types of the same sources.
   process.env.NODE_COMPILE_CACHE ??= resolve("node_modules/.cache/node");
   process.exitCode = await runSteps([...installStages(needs), ...task(passedArguments)]);

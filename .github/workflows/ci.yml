@@ -21,13 +21,17 @@ jobs:
 
   # What a newcomer runs: only Node, and no root.
   quick:
+    strategy:
+      fail-fast: false
+      matrix:
+        node: ["22.19", latest]
     runs-on: ubuntu-latest
     timeout-minutes: 15
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: "22.19"
+          node-version: ${{ matrix.node }}
       - run: npm test
 
   linux:
@@ -45,6 +49,8 @@ jobs:
       - uses: actions/checkout@v6
       - uses: ./.github/actions/testbed
       - run: .ci/run --shard=${{ matrix.shard }}/${{ strategy.job-total }}
+      - if: matrix.shard == 1
+        run: .ci/run --newest
 
   portable:
     strategy:

@@ -1,10 +1,11 @@
 /** What `npm test` and `.ci/run` start. */
 
-import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { delimiter, join } from "node:path";
+import { basename, delimiter, join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { tasks } from "../../tools/run/tasks.mjs";
+import { patchFiles } from "../../tools/tests/patch-files.ts";
 import { runCommand } from "../run-command.ts";
 
 const repository = join(import.meta.dirname, "../..");
@@ -17,7 +18,7 @@ function runCi(scripts: Record<string, string>) {
   for (const [name, script] of Object.entries(scripts))
     writeFileSync(join(place, name), `#!/bin/sh\necho ${name} "$@"\n${script}\n`, { mode: 0o755 });
   const PATH = [place, process.env["PATH"]].join(delimiter);
-  return runCommand("bash", [".ci/run"], place, { PATH });
+  return runCommand("bash", [".ci/run"], place, { PATH, HOME: place });
 }
 
 test(".ci/run stops if apt fails", async () => {
@@ -28,6 +29,31 @@ test(".ci/run stops if apt fails", async () => {
 test(".ci/run asks for all tests", async () => {
   const { output } = await runCi({ dpkg: "", "apt-get": "", npm: "" });
   expect(output).toContain("npm test -- --all\n");
+});
+
+function writeReport(name: string, ...statuses: string[]): string {
+  const assertionResults = statuses.map((status) => ({
+    status,
+    fullName: "t",
+    failureMessages: [],
+  }));
+  const report = { testResults: [{ name: "a.test.ts", assertionResults }] };
+  return `echo '${JSON.stringify(report)}' >reports/${name}.json`;
+}
+
+test.for([
+  [writeReport("vitest-newest", "passed"), 0, /\n2 passed, 0 failed, 0 skipped\n$/],
+  [writeReport("vitest-newest", "skipped"), 1, /\n1 passed, 0 failed, 1 skipped\n$/],
+  [
+    `${writeReport("vitest-newest", "failed", "failed")}; exit 1`,
+    1,
+    /failed: a.test.ts on the newest Node: t\n.*\n1 passed, 2 failed, 0 skipped\n$/s,
+  ],
+  ["exit 1", 1, /\n1 passed, 1 failed, 0 skipped\n$/],
+] as const)(".ci/run counts the step on the newest Node (%#)", async ([step, code, ending]) => {
+  const npm = `${writeReport("vitest", "passed")}; ${step}`;
+  const result = await runCi({ dpkg: "", "apt-get": "", npm });
+  expect(result).toEqual({ code, output: expect.stringMatching(ending) });
 });
 
 const stepsOf = (...args: string[]) => tasks["test"]?.(args).flat() ?? [];
@@ -43,7 +69,19 @@ test.for([
   { args: ["--shard=1/4"], first: "build", last: "--shard=1/4" },
 ])("`npm test -- --all` with $args demands every server", ({ args, first, last }) => {
   const steps = stepsOf("--all", ...args);
-  expect([steps[0]?.name, steps.at(-1)?.command.at(-1)]).toEqual([first, last]);
-  expect(steps.at(-1)?.environment).toEqual({ BUILT: "true", CI: "true" });
+  const tests = steps.find(({ name }) => name === "tests");
+  expect([steps[0]?.name, tests?.command.at(-1)]).toEqual([first, last]);
+  expect(tests?.environment).toEqual({ BUILT: "true", CI: "true" });
   expect(steps.find(({ name }) => name === "servers")?.environment).toEqual({ CI: "true" });
+});
+
+test("`npm test -- --all` ends on the newest Node, with the test of each patch of Node", () => {
+  expect(stepsOf("--all").at(-1)).toMatchObject({
+    name: "tests on the newest Node",
+    environment: { QUICK: "with-patches", CI: "true" },
+  });
+  const page = readFileSync(join(repository, "docs/architecture.md"), "utf8");
+  const documented = page.match(/(?<=`)[\w-]+\.test\.ts/g);
+  const existing = patchFiles.filter((file) => existsSync(join(repository, file)));
+  expect(new Set(existing.map((file) => basename(file)))).toEqual(new Set(documented));
 });

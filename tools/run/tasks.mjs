@@ -3,6 +3,7 @@
 import { spawnSync } from "node:child_process";
 import { tmpdir } from "node:os";
 import { isAtLeast } from "./platform.mjs";
+import { testEnvironment } from "./test-environment.mjs";
 
 /**
  * One command.
@@ -128,7 +129,8 @@ const servers = { name: "servers", command: ["node", TESTBED, "prepare"], live: 
  */
 function suite(name, args) {
   const bin = "packages/conformance/src/cli/bin.ts";
-  return { name, command: ["node", "--conditions=@engenho/source", bin, ...args] };
+  const environment = testEnvironment(process.env, { installs: false });
+  return { name, command: ["node", "--conditions=@engenho/source", bin, ...args], environment };
 }
 
 /**
@@ -178,7 +180,7 @@ function withCi(value, stages) {
 }
 
 /**
- * @param {readonly string[]} passedArguments `--all`, and arguments for vitest.
+ * @param {readonly string[]} passedArguments `--all`, `--newest`, and arguments for vitest.
  * @returns {Stages}
  */
 function tests(passedArguments) {
@@ -186,19 +188,41 @@ function tests(passedArguments) {
   if (!passedArguments.includes("--all")) return selectedTests(passedArguments);
   const selection = passedArguments.filter((argument) => argument !== "--all");
   if (selection.length > 0) return withCi("true", selectedTests(selection));
-  const all = isLinux ? selectedTests([]) : [[build], ...quickTests()];
+  const all = isLinux ? [...selectedTests([]), [onNewestNode([])]] : [[build], ...quickTests()];
   return withCi("true", [checks(), ...all]);
 }
 
 /**
- * @param {readonly string[]} passedArguments For vitest. They select from all tests.
+ * @param {readonly string[]} passedArguments `--newest`, and arguments for vitest. Those select
+ *   from all tests.
  * @returns {Stages}
  */
 function selectedTests(passedArguments) {
   // Coverage counts only the sources.
   const environment = { BUILT: String(!passedArguments.includes("--coverage")) };
-  const files = { ...testFiles(passedArguments), environment };
+  const files = passedArguments.includes("--newest")
+    ? onNewestNode(passedArguments.filter((argument) => argument !== "--newest"))
+    : { ...testFiles(passedArguments), environment };
   return [[build], isLinux ? [servers] : [], [files]];
+}
+
+/**
+ * @param {readonly string[]} selection For vitest. Empty: the quick files, and those of
+ *   tools/tests/patch-files.ts.
+ * @returns {Step}
+ */
+function onNewestNode(selection) {
+  const reports = [
+    "--reporter=minimal",
+    "--reporter=json",
+    "--outputFile.json=reports/vitest-newest.json",
+  ];
+  return {
+    name: "tests on the newest Node",
+    command: ["node", "tools/tests/on-newest-node.ts", ...reports, ...selection],
+    environment: { BUILT: "true", QUICK: selection.length === 0 ? "with-patches" : undefined },
+    live: true,
+  };
 }
 
 /**
