@@ -3,7 +3,7 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { referenceKey, type StoreBackend, type WatchEvent } from "@engenho/sdk";
 import * as fc from "fast-check";
-import { describe, expect, onTestFinished, test } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { Federation, mix } from "../src/index.ts";
 import { manifest, memory, upToBookmark } from "./support.ts";
 
@@ -13,6 +13,15 @@ const firstSeed = Number(process.env["SEED"]);
 const seeds = Array.from({ length: isSoak ? 9 : 1 }, (_, index) => firstSeed + index);
 
 const namespaces = ["a", "b", "c"];
+
+/**
+ * A replay pauses whenever it has run for a few milliseconds, and a paused watch sees no stalled
+ * reader. On a stopped clock it never pauses, so all pending work ends within the current turn.
+ */
+function stopClock(): void {
+  vi.useFakeTimers({ toFake: ["performance"] });
+  onTestFinished(() => void vi.useRealTimers());
+}
 
 async function part(): Promise<StoreBackend> {
   const store = await memory("part");
@@ -101,6 +110,7 @@ describe.each(Object.entries(stores))("%s", (_, open) => {
     { when: "within the state", reads: 50 },
     { when: "after the state", reads: 91 },
   ])("a reader that stalls $when is reset", async ({ reads }) => {
+    stopClock();
     const { events, write } = await watchPods([30, 30, 30], 4);
     for (let i = 0; i < reads; i++) await events.next();
     await nextTurn();
@@ -113,6 +123,7 @@ describe.each(Object.entries(stores))("%s", (_, open) => {
   });
 
   test("after a small state, the limit holds exactly for all namespaces together", async () => {
+    stopClock();
     const { events, write } = await watchPods([1, 1, 1], 4);
     await upToBookmark(events);
     await nextTurn();
@@ -122,6 +133,7 @@ describe.each(Object.entries(stores))("%s", (_, open) => {
   });
 
   test("a reader that keeps up with each namespace, but not with all, is reset", async () => {
+    stopClock();
     const { events, write } = await watchPods([10, 10, 10], 4);
     await upToBookmark(events);
     const types: unknown[] = [];
