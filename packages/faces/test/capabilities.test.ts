@@ -139,3 +139,13 @@ test.each([
   const states = [...routes, { backend: otherwise }].map((one) => one.backend.diagnostics().state);
   expect(new Set(states)).toEqual(new Set(["closed"]));
 });
+
+test("a restore changes no part if another part cannot be restored", async () => {
+  const [first, rest] = [await memory("first"), await memory("rest")];
+  const otherwise = wrapBackend(rest, { capabilities: { ...rest.capabilities, restore: "none" } });
+  await using store = await mix({ routes: [{ kinds: ["Pod"], backend: first }], otherwise });
+  const empty = await store.snapshot();
+  await store.apply("json", manifest("Pod", "kept", "a"));
+  expect(await failureOf(store.restore(empty))).toMatchObject({ code: "unsupported" });
+  expect(first.resourceCount()).toBe(1);
+});

@@ -3,7 +3,9 @@
 import {
   BackendError,
   type Capabilities,
+  createBackend,
   createInMemoryBackend,
+  type Driver,
   type StoreBackend,
   type Watch,
   type WatchEvent,
@@ -23,6 +25,22 @@ export function memory(
   capabilities: Partial<Omit<Capabilities, "contract">> = {},
 ): Promise<StoreBackend> {
   return createInMemoryBackend({ name, capabilities });
+}
+
+/** An in-memory store that claims to be durable, with these members in its driver. */
+export function durable(name: string, members: Partial<Driver> = {}): Promise<StoreBackend> {
+  const driver: Driver = {
+    load: async () => ({ entries: [] }),
+    put: async () => {},
+    remove: async () => {},
+    replaceAll: async () => {},
+    close: async () => {},
+    ...members,
+  };
+  return createBackend(driver, {
+    name,
+    capabilities: { durability: "process", sharing: "exclusive" },
+  });
 }
 
 /** A store that accepts only Jobs, like Nomad. */

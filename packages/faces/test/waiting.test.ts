@@ -137,3 +137,46 @@ test("writes keep their order around a restore that is not awaited", async () =>
   const { items } = await store.list("Pod", undefined, "json");
   expect(items.map(({ ref }) => ref.name)).toEqual(["after"]);
 });
+
+test("later writes do not overtake a list that waits for an earlier one", async () => {
+  await using store = await mixOf(await memory("part"));
+  const [, { items }] = await Promise.all([
+    store.apply("json", manifest("Pod", "before", "b")),
+    store.list("Pod", undefined, "json"),
+    store.apply("json", manifest("Pod", "after", "b")),
+  ]);
+  expect(items.map(({ ref }) => ref.name)).toEqual(["before"]);
+  expect(vi.getTimerCount()).toBe(0);
+});
+
+test("aborting a list that has begun unblocks the write behind it", async () => {
+  const begun = Promise.withResolvers<void>();
+  const list: StoreBackend["list"] = () => new Promise(() => begun.resolve());
+  await using store = await mixOf(wrapBackend(await memory("silent"), { list }));
+  const controller = new AbortController();
+  const before = store.apply("json", manifest("Pod", "before", "b"));
+  const listing = failureOf(store.list("Pod", undefined, "json", { signal: controller.signal }));
+  const after = store.apply("json", manifest("Pod", "after", "b"));
+  await Promise.all([before, begun.promise]);
+  controller.abort();
+  expect(await listing).toMatchObject({ code: "aborted" });
+  expect(await after).toMatchObject({ operation: "created" });
+});
+
+test("a list of one unresponsive part does not block writes to another", async () => {
+  const list: StoreBackend["list"] = () => new Promise(() => {});
+  await using store = await mixOf(wrapBackend(await memory("silent"), { list }));
+  void store.list("Pod", "a", "json");
+  await store.apply("json", manifest("Pod", "one", "b"));
+  expect(store.resourceCount()).toBe(1);
+});
+
+test("close refuses later writes, and reports a part that fails to close", async () => {
+  await using part = await memory("part");
+  const close = (): Promise<void> => Promise.reject(new Error("the last flush failed"));
+  const store = await mixOf(wrapBackend(part, { close }));
+  const closing = failureOf(store.close());
+  const late = await failureOf(store.apply("json", manifest("Pod", "late", "a")));
+  expect(late).toMatchObject({ code: "closed" });
+  expect(await closing).toMatchObject({ verb: "close" });
+});

@@ -84,3 +84,14 @@ test("compactions that a reload gets past cause no pause", async () => {
   }
   expect(rig.store.diagnostics()["problems"]).toEqual(["the driver's own"]);
 });
+
+test("another client's write ends the pause only once", async () => {
+  await using rig = await open();
+  rig.compact();
+  await rig.pass(10_000);
+  rig.system.head++;
+  await Promise.all([rig.store.list("Job", undefined, "native"), rig.pass(200)]);
+  const { loads } = rig.system;
+  await rig.pass(10_000);
+  expect(rig.system.loads - loads).toBeLessThan(12);
+});

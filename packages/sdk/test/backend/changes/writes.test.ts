@@ -1,11 +1,18 @@
 /** Writes that race with other clients: their results and their timing. */
 
-import { BackendError, encodeSnapshot, type Revision, type StoreBackend } from "@engenho/sdk";
+import {
+  BackendError,
+  createBackend,
+  encodeSnapshot,
+  type Revision,
+  type StoreBackend,
+} from "@engenho/sdk";
 import { ManualClock } from "@engenho/testbed";
 import { expect, test } from "vitest";
 import { Gate } from "../map-driver.ts";
 import { body, closeInTime, failure, open, ref, settle } from "../support.ts";
 import { SharedSystem, SystemDriver } from "./shared-system.ts";
+import { silence } from "./support.ts";
 
 const text = async (backend: StoreBackend): Promise<string> =>
   new TextDecoder().decode((await backend.get(ref("a"), "native")).body.slice(-1));
@@ -277,4 +284,13 @@ test("close stops the stream and rejects its waiters", async () => {
   expect(await write).toMatchObject({ code: "closed", outcome: "unknown" });
   expect([driver.signal?.aborted, driver.isClosed]).toEqual([true, true]);
   gate.open();
+});
+
+test("a write that is shown at once moves the position of lists", async () => {
+  const driver = new SystemDriver(new SharedSystem(), { returnsPrevious: true });
+  driver.changes = async (_, signal) => silence(signal);
+  const options = { name: "test", clock: new ManualClock(), positions: { of: () => 1n } };
+  await using backend = await createBackend(driver, options);
+  await backend.apply("native", body("a"));
+  expect(await backend.list("Job", undefined, "native")).toMatchObject({ position: "1" });
 });
