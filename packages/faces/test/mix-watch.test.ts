@@ -146,6 +146,13 @@ test("a cursor of other routes gives a reset", async () => {
   expect(await resumed(second, cursor)).toEqual(["reset", "bookmark"]);
 });
 
+test("a mix that cannot resume gives a reset, even for a part that can", async () => {
+  await using store = await mixOf(await memory("part", { resume: false }));
+  const { cursor: since } = await store.list("Pod", "b", "json");
+  await using watch = await store.watch("Pod", "b", "json", { since });
+  expect(await upToBookmark(eventsOf(watch))).toEqual(["reset", "bookmark"]);
+});
+
 test("a cursor that lacks a part gives a reset", async () => {
   await using store = await mixOf(await memory("part"));
   const { cursor } = await store.list("Pod", "a", "json");
