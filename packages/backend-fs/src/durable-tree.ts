@@ -299,6 +299,7 @@ export class DurableTree {
   /** Removes a directory recursively. */
   async removeDirectory(directory: string): Promise<void> {
     if (!(await this.hasDirectory(directory))) return;
+    await this.#assertSameRoot();
     try {
       await this.#place.operations.removeTree(this.absolute(directory));
     } catch (error) {
@@ -343,12 +344,17 @@ export class DurableTree {
     return this.#failureLatch.fail(message, cause);
   }
 
+  /** After a move of the root, the directory at its path may belong to another handle. */
+  async #assertSameRoot(): Promise<void> {
+    const lost = await this.#withBackendErrors(() => checkRootReplaced(this.#place));
+    if (lost !== undefined) throw this.#failureLatch.failFor(lost);
+  }
+
   async #withFile(path: string, use: (file: OpenFile) => Promise<void>): Promise<void> {
     this.assertNotFailed();
     const { operations } = this.#place;
     const name = this.absolute(path);
-    const lost = await this.#withBackendErrors(() => checkRootReplaced(this.#place));
-    if (lost !== undefined) throw this.#failureLatch.failFor(lost);
+    await this.#assertSameRoot();
     const file = await operations.openFile(name).catch((error: unknown) => {
       throw fsError(error, `open ${name}`);
     });

@@ -5,7 +5,7 @@
 import { execFileSync } from "node:child_process";
 import { cpSync, linkSync, mkdirSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { ObservedOperations } from "./observed-operations.ts";
 import { failureOf, makeDirectory, open, openOver, podManifest, podRef } from "./support.ts";
 
@@ -49,6 +49,19 @@ test("two handles never write to one path", async () => {
   await second.close();
   const { items } = await (await open(root)).list("Pod", undefined, "yaml");
   expect(items.map((item) => item.revision)).toEqual([revision]);
+});
+
+test("closing the handle of a moved root leaves the journal of the new store", async () => {
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+  onTestFinished(() => void vi.useRealTimers());
+  const root = join(makeDirectory(), "root");
+  const first = await open(root, { journal: true });
+  renameSync(root, `${root}.bak`);
+  const second = await open(root, { journal: true });
+  await second.apply("yaml", podManifest("nginx"));
+  await first.close();
+  cpSync(root, `${root}.crashed`, { recursive: true });
+  expect((await open(`${root}.crashed`)).resourceCount()).toBe(1);
 });
 
 const replacements: Readonly<Record<string, (path: string, victim: string) => void>> = {
