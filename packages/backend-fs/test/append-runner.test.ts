@@ -79,3 +79,12 @@ test("a failed fsync here stops an append that was already submitted", async () 
   expect(thread.steps).toEqual([]);
   expect(content()).toBe("a");
 });
+
+test("a failed fsync on the thread stops a later append here", async () => {
+  const { append, thread, content } = await onFastDisk();
+  thread.arm({ at: "syncData", errno: "EIO" });
+  await append("ab", 2);
+  const [refused] = await append("c");
+  expect(refused?.failure).toMatchObject({ errno: "EIO", outcome: "none" });
+  expect(content()).toBe("ab");
+});

@@ -55,6 +55,15 @@ test.each<[phase: string, (operations: FileOperations) => Partial<FileOperations
     }),
   ],
   [
+    "closed",
+    ({ close }) => ({
+      async close(file) {
+        await close(file);
+        if (file.path.endsWith("_tmp/1")) await failure("EACCES");
+      },
+    }),
+  ],
+  [
     "put in its place",
     ({ rename }) => ({
       rename: (from, to) => (to.endsWith("b/second") ? failure("EACCES") : rename(from, to)),
@@ -72,6 +81,29 @@ test.each<[phase: string, (operations: FileOperations) => Partial<FileOperations
   ]);
   expect(made).toEqual(["a/first 1", "a/third 3"]);
   expect(left).toEqual([]);
+});
+
+test("a change fails if the entry of its new directory cannot be fsynced", async () => {
+  const { problems, made } = await commit(({ openDirectory }) => ({
+    openDirectory: (path) =>
+      ["a", "b"].includes(basename(path)) ? openDirectory(path) : failure("EMFILE"),
+  }));
+  expect(problems.map((problem) => problem?.errno)).toEqual([
+    undefined,
+    "EMFILE",
+    undefined,
+    "EMFILE",
+    "EMFILE",
+  ]);
+  expect(made).toEqual([]);
+});
+
+test("a change whose file is in place has an unknown outcome if its removal is refused", async () => {
+  const operations = { ...fileOperations, unlink: () => failure("EACCES") };
+  const runner = inProcessRunner({ root: makeDirectory(), syncs: false }, operations);
+  const change = { put: { path: "a/first", bytes: Buffer.from("1") }, removes: ["a/copy"] };
+  const { problems } = await commitBatch(runner, [change], new Set(), () => "_tmp/0");
+  expect(problems).toMatchObject([{ errno: "EACCES", outcome: "unknown" }]);
 });
 
 test("no file is renamed into place after a failed fsync", async () => {

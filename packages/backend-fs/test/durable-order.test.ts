@@ -97,6 +97,23 @@ describe("the order of a write", () => {
     ]);
   });
 
+  test("a directory that was removed by hand is fsynced in its parent again", async () => {
+    const { root, backend, observed, readable } = await observedStore();
+    await backend.apply("yaml", podManifest("first"));
+    rmSync(join(root, "Pod/default"), { recursive: true });
+    observed.arm();
+    await backend.apply("yaml", podManifest("nginx"));
+    expect(readable()).toContain("sync Pod");
+  });
+
+  test("a write that missed its directory fsyncs the one that it finds next", async () => {
+    const { backend, observed, readable } = await observedStore();
+    await backend.apply("yaml", podManifest("first"));
+    observed.arm({ at: "rename", errno: "ENOENT" });
+    await backend.apply("yaml", podManifest("nginx"));
+    expect(readable()).toContain("sync Pod");
+  });
+
   test("with external writers, a recreated directory is fsynced in its parent", async () => {
     const root = makeDirectory();
     const observed = new ObservedOperations();

@@ -222,6 +222,21 @@ describe("an apply that changes nothing", () => {
     expect(existsSync(join(root, "Pod/default/a.envelope"))).toBe(true);
   });
 
+  test("succeeds while another one waits for its fsync", async () => {
+    const { backend } = await reopened();
+    const results = await Promise.all(
+      ["a", "b"].map((name) => backend.apply("yaml", podManifest(name))),
+    );
+    expect(results).toMatchObject([{ operation: "unchanged" }, { operation: "unchanged" }]);
+  });
+
+  test("fails if the file's directory cannot be opened for its fsync", async () => {
+    const { backend, observed } = await reopened();
+    observed.arm({ at: "openDirectory", errno: "EMFILE" });
+    expect((await failureOf(backend.apply("yaml", podManifest("a")))).code).toBe("unavailable");
+    expect((await backend.apply("yaml", podManifest("a"))).operation).toBe("unchanged");
+  });
+
   test("fails the store if the fsync fails", async () => {
     const { backend, observed } = await reopened();
     observed.arm({ at: "sync", errno: "EIO" });

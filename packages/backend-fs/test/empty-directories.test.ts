@@ -89,3 +89,16 @@ test("a directory goes if its last write ends during the removal of another", as
   await Promise.all([first, second]);
   expect(removed.slice(-2)).toEqual(["Pod/busy", "Pod"]);
 });
+
+test("only one directory is removed at a time, because a write waits for only one", async () => {
+  const removed: string[] = [];
+  const pruner = new DirectoryPruner(async (directory) => {
+    removed.push(directory);
+    return false;
+  });
+  pruner.suspect("Pod/first");
+  pruner.suspect("Pod/second");
+  const both = Promise.all([pruner.prune(), pruner.prune()]);
+  expect(removed).toEqual(["Pod/first"]);
+  await both;
+});

@@ -13,7 +13,7 @@ import { Journal } from "../src/journal/journal.ts";
 import { replayJournal } from "../src/journal/replay-journal.ts";
 import { givenSeed, numbers } from "./random.ts";
 import { RecordedDisk } from "./recorded-disk.ts";
-import { diskOver, failureOf, makeDirectory } from "./support.ts";
+import { diskOver, failureOf, injected, makeDirectory } from "./support.ts";
 
 const pathOf = (name: string): string => `Pod/default/${name}.envelope`;
 
@@ -21,10 +21,6 @@ const putting = (name: string, text: string): Change => ({
   put: { path: pathOf(name), bytes: Buffer.from(text) },
   removes: [],
 });
-
-function injected(code: string): Error {
-  return Object.assign(new Error("injected"), { code });
-}
 
 /** Disables the flush timer, so that files are written only on request. */
 beforeEach(() => {

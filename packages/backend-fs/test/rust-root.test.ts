@@ -16,7 +16,16 @@ import {
 import { dirname, join } from "node:path";
 import type { ResourceRef } from "@engenho/sdk";
 import { describe, expect, test } from "vitest";
-import { failureOf, makeDirectory, open, podManifest, podRef, stateOf } from "./support.ts";
+import { ObservedOperations } from "./observed-operations.ts";
+import {
+  failureOf,
+  makeDirectory,
+  open,
+  openOver,
+  podManifest,
+  podRef,
+  stateOf,
+} from "./support.ts";
 
 /** The CBOR header for a major type and a count below 65,536. */
 function head(major: number, count: number): number[] {
@@ -105,6 +114,18 @@ describe("a root laid out by the Rust implementation", () => {
     ]);
     expect(readdirSync(join(root, "Pod/default/a"))).toEqual([]);
     expect(await stateOf(await open(root))).toBe(expected);
+  });
+
+  test("a move fsyncs both directories, so that a power loss leaves one copy", async () => {
+    const root = rustRoot();
+    const observed = new ObservedOperations();
+    const backend = await openOver(root, observed.operations);
+    observed.arm();
+    await backend.apply("yaml", podManifest("c/d/e", "new"));
+    const operations = observed.steps.map(({ operation }) => operation);
+    const move = observed.steps.slice(operations.indexOf("rename"), operations.indexOf("create"));
+    for (const directory of ["Pod/default/c/d", "Pod/default"])
+      expect(move).toContainEqual({ operation: "sync", path: join(root, directory) });
   });
 
   test("a file at another reference's canonical path is not overwritten", async () => {

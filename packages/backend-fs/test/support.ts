@@ -71,3 +71,8 @@ export async function failureOf(promise: Promise<unknown>): Promise<BackendError
   if (!BackendError.is(error)) throw new Error("not a BackendError", { cause: error });
   return error;
 }
+
+/** A system error with this errno name. */
+export function injected(code: string): Error {
+  return Object.assign(new Error("injected"), { code });
+}

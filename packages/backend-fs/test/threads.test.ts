@@ -1,7 +1,11 @@
-/** Worker threads that fail to start, and the settings that they must not inherit. */
+/** Worker threads that fail to start or crash, and the settings that they must not inherit. */
 
+import { execFile } from "node:child_process";
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { promisify } from "node:util";
 import type * as threads from "node:worker_threads";
-import { afterEach, expect, test, vi } from "vitest";
+import { afterEach, expect, onTestFinished, test, vi } from "vitest";
 import { threadRunner } from "../src/commit/job-runners.ts";
 import { lateThreadRunner } from "../src/commit/late-thread-runner.ts";
 import { plugin } from "../src/plugin.ts";
@@ -55,6 +59,15 @@ test("a runner that has started no thread also refuses jobs after close", async 
   const runner = lateThreadRunner({ root: makeDirectory(), syncs: false });
   await runner.close();
   await expect(runner.run([])).rejects.toMatchObject({ code: "closed" });
+});
+
+test("a runner that has started no thread finishes its jobs before it closes", async () => {
+  const root = makeDirectory();
+  const runner = lateThreadRunner({ root, syncs: false });
+  const running = runner.run([{ phase: "prepare", durable: [], items: [["Pod/default/a"]] }]);
+  await runner.close();
+  expect(existsSync(join(root, "Pod/default"))).toBe(true);
+  await running;
 });
 
 test("writes continue on the existing threads", async () => {
@@ -114,6 +127,65 @@ test("a thread lost between writes is replaced, or only that write is refused", 
   system.left = Infinity;
   await expect(runner.run([])).resolves.toEqual([]);
   await runner.close();
+});
+
+/** Makes the next thread that gets a request exit without an answer. */
+function crashAtNextRequest(): void {
+  let hasCrashed = false;
+  for (const thread of system.begun) {
+    const post = thread.postMessage.bind(thread);
+    thread.postMessage = (request, transfer) => {
+      if (hasCrashed) return post(request, transfer);
+      hasCrashed = true;
+      void thread.terminate();
+    };
+  }
+}
+
+test("a write whose thread crashes has an unknown outcome, and fails the store", async () => {
+  const backend = await openWithThreads(makeDirectory());
+  crashAtNextRequest();
+  const failure = await failureOf(backend.apply("yaml", podManifest("nginx")));
+  expect(failure).toMatchObject({ code: "unavailable", outcome: "unknown" });
+  expect(backend.diagnostics().state).toBe("failed");
+});
+
+test("work that a crashed thread may have done is not repeated on another", async () => {
+  const runner = threadRunner({ root: makeDirectory(), syncs: false });
+  onTestFinished(() => runner.close());
+  await Promise.all([runner.run([]), runner.run([])]);
+  crashAtNextRequest();
+  await expect(runner.run([])).rejects.not.toHaveProperty("outcome");
+});
+
+test("an error on a thread reaches the caller with its errno", async () => {
+  const runner = threadRunner({ root: makeDirectory(), syncs: false });
+  onTestFinished(() => runner.close());
+  await expect(runner.list("missing")).rejects.toMatchObject({ code: "ENOENT" });
+});
+
+test("overlapping appends share one thread, which keeps their order", async () => {
+  const runner = threadRunner({ root: makeDirectory(), syncs: false, inOrder: true });
+  onTestFinished(() => runner.close());
+  await Promise.all([runner.run([]), runner.run([])]);
+  expect(system.begun.size).toBe(1);
+});
+
+test("a program that leaves its store open finishes its write and exits", async ({ signal }) => {
+  const root = makeDirectory();
+  // The directory blocks the file, so the journal would retry forever.
+  const program = `
+    import { mkdirSync } from "node:fs";
+    import { createFsBackend } from "${new URL("../src/index.ts", import.meta.url).href}";
+    import { podManifest } from "${new URL("manifest.ts", import.meta.url).href}";
+    const store = await createFsBackend({ root: ".", journal: true });
+    const { operation } = await store.apply("yaml", podManifest("nginx"));
+    mkdirSync("Pod/default/nginx.envelope");
+    console.log(operation);
+  `;
+  const args = ["--input-type=module", "--eval", program];
+  const { stdout } = await promisify(execFile)(process.execPath, args, { cwd: root, signal });
+  expect(stdout).toBe("created\n");
 });
 
 test("no thread starts after close, even for a late or in-flight read", async () => {
