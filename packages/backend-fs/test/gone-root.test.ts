@@ -5,9 +5,12 @@
 import { execFileSync } from "node:child_process";
 import { cpSync, linkSync, mkdirSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { StoreFailedError } from "@engenho/sdk";
 import { expect, onTestFinished, test, vi } from "vitest";
+import { DurableTree } from "../src/durable-tree.ts";
 import { ObservedOperations } from "./observed-operations.ts";
 import { failureOf, makeDirectory, open, openOver, podManifest, podRef } from "./support.ts";
+import { threadlessDisk } from "./threadless-disk.ts";
 
 const harms: Readonly<Record<string, (root: string) => void>> = {
   "was moved away and copied back": (root) => {
@@ -34,6 +37,13 @@ test.each(Object.keys(harms))("no write goes to a root that %s", async (how) => 
     expect(failure.code).toBe("unavailable");
     expect(failure.message).toContain(`the root ${root} is gone`);
   }
+});
+
+test("no write goes to a root that lost its _meta.json during the open", async () => {
+  const sentinel = { path: "_meta.json", identity: undefined };
+  const tree = new DurableTree(makeDirectory(), threadlessDisk, false, sentinel);
+  const put = { path: "Pod/default/nginx.envelope", bytes: podManifest("nginx") };
+  await expect(tree.commit({ put, removes: [] })).rejects.toThrow(StoreFailedError);
 });
 
 test("two handles never write to one path", async () => {
