@@ -94,3 +94,14 @@ test("a delete on a full disk is refused if the current segment would undo it", 
   const failure = await failureOf(store.delete(podRef("kept")));
   expect(failure).toMatchObject({ code: "no_space", outcome: "none" });
 });
+
+test("a segment that got no header does not hide the writes after it", async () => {
+  const { root, store, failNext } = await storeWith([]);
+  failNext("write", "EIO");
+  for (const name of ["refused", "refused-while-it-stays"]) {
+    failNext("unlink", "EIO");
+    await failureOf(store.apply("yaml", podManifest(name)));
+  }
+  await store.apply("yaml", podManifest("later"));
+  expect(await namesOnDisk(root)).toEqual(["later"]);
+});

@@ -63,6 +63,8 @@ export class Journal {
   readonly #segments = new JournalSegments();
   readonly #order = new AppendOrder();
   #number = 0;
+  /** The path of a segment whose header may not have been written. */
+  #unfinished: string | undefined;
   #problem: Error | undefined;
   /** The record size of the changes that failed in the last flush. */
   #stuckBytes = 0;
@@ -217,10 +219,14 @@ export class Journal {
   }
 
   async #createSegment(): Promise<Segment> {
+    // A replay takes a segment without a header for corruption, unless it is the last.
+    if (this.#unfinished !== undefined) await this.#tree.removeFiles([this.#unfinished]);
     const path = `${journalDirectory}/${++this.#number}`;
     const { mark, header } = beginSegment();
     await this.#tree.makeParents([path]);
+    this.#unfinished = path;
     await this.#tree.createFiles([{ path, bytes: header }]);
+    this.#unfinished = undefined;
     await this.#tree.syncDirectories([posix.dirname(path)]);
     return { path, mark, length: header.length, end: header.length };
   }
