@@ -1,6 +1,6 @@
 /** A move, a snapshot or a restore that would lose a resource is refused. */
 
-import { BackendError, type StoreBackend, wrapBackend } from "@engenho/sdk";
+import { BackendError, decodeEnvelope, type StoreBackend, wrapBackend } from "@engenho/sdk";
 import { beforeEach, describe, expect, test } from "vitest";
 import { mix } from "../src/index.ts";
 import {
@@ -125,6 +125,20 @@ describe("nothing moves", () => {
   test("if a retired store is still a part", async () => {
     await expect(mix({ routes: [], otherwise: from, retired: [from] })).rejects.toThrow(TypeError);
   });
+});
+
+test("an object moves into a cluster together with its Namespace", async () => {
+  to = await memory("cluster", { kinds: [{ kind: "*", managed: "objects" }] });
+  await from.apply("json", manifest("Namespace", "a"));
+  const cluster = wrapBackend(keptOpen(to), {
+    async validate(_format, body) {
+      const { ref } = decodeEnvelope(body);
+      if (ref.kind === "Pod") await to.get({ kind: "Namespace", name: "a" }, "json");
+      return { ref };
+    },
+  });
+  await mix({ routes: [], otherwise: cluster, retired: [keptOpen(from)] });
+  expect(counts()).toEqual([0, 2]);
 });
 
 test("a mix does not open without knowing what an unreachable part holds", async () => {

@@ -53,6 +53,17 @@ test.each(["read", "write"])("a damaged record is protected again after a %s", a
   expect(await failureOf(slot.write(record(3)))).toMatchObject({ code: "conflict" });
 });
 
+test.for([
+  { kinds: [{ kind: "*" }] },
+  { durability: "none" },
+  { formats: ["yaml"] },
+  { verbs: ["get", "list"] },
+] as const)("the mix does not rely on a record in a part with %j", async (limits) => {
+  await using part = await durable("part");
+  const limited = wrapBackend(part, { capabilities: { ...part.capabilities, ...limits } });
+  expect([part, limited].map((one) => new RecordSlot(one).isUsable)).toEqual([true, false]);
+});
+
 test("an unreachable part does not pass for one with a damaged record", async () => {
   await using part = await durable("part");
   const list = () => Promise.reject(new BackendError("unavailable", "no route to host"));
