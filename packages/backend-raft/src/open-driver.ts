@@ -1,6 +1,7 @@
 /** Creates a backend from an etcd driver. */
 
 import { createBackend, type StoreBackend } from "@engenho/sdk";
+import { silenceLimitMs } from "./etcd/silent-socket.ts";
 import type { MemberDriver } from "./member/member-driver.ts";
 import type { RaftDriver } from "./raft-driver.ts";
 import type { RaftStoreOptions } from "./raft-options.ts";
@@ -21,7 +22,8 @@ export function openDriver(
     adapters,
     defaultNamespace,
     // Operations also wait for the change stream, so its timeout must not be shorter than theirs.
-    feedTimeoutMs: Math.max(timeoutMs, 10_000),
+    // Watches fail after it, so it also leaves time to replace a silent connection.
+    feedTimeoutMs: Math.max(timeoutMs, silenceLimitMs(timeoutMs) + 3_000),
     positions: {
       of: (revision) => BigInt(revision),
       loadAt: (kind, position, signal) => driver.loadAt(kind, position, signal),

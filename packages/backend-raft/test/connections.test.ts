@@ -14,7 +14,7 @@ test("closing a handle while it connects destroys its own socket and no other", 
   await once(server, "listening");
   const { port } = server.address() as AddressInfo;
   const own = credentials.createInsecure();
-  const connections = new Connections(own);
+  const connections = new Connections(own, 5_000);
   const target = { scheme: "dns", path: `127.0.0.1:${port}` };
   // Mimic grpc-js, which creates the socket once the credentials are ready.
   await own._createSecureConnector(target, {}).waitForReady();
@@ -34,7 +34,7 @@ test("many handles connecting at once add only one listener to each socket", asy
   await Promise.all(
     Array.from({ length: 12 }, async () => {
       const own = credentials.createInsecure();
-      const connections = new Connections(own);
+      const connections = new Connections(own, 5_000);
       onTestFinished(() => connections.close());
       await own._createSecureConnector(target, {}).waitForReady();
     }),
@@ -48,7 +48,7 @@ test("refuses a grpc-js that lacks the private hook for tracking sockets", () =>
   const withoutHook = Object.assign(credentials.createInsecure(), {
     _createSecureConnector: undefined,
   });
-  expect(() => new Connections(withoutHook)).toThrow(
+  expect(() => new Connections(withoutHook, 5_000)).toThrow(
     expect.objectContaining({ code: "unsupported", retryable: false }),
   );
 });

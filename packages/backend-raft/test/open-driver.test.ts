@@ -6,9 +6,9 @@ import { expect, test } from "vitest";
 import { openDriver } from "../src/open-driver.ts";
 import type { RaftDriver } from "../src/raft-driver.ts";
 
-// The SDK's default timeout for a silent stream is 10 s, and a store has no clock option.
+// Later than the time that is allowed to replace a silent connection. A store has no clock option.
 async function* lateChanges(signal: AbortSignal): AsyncGenerator<FeedEvent> {
-  await sleep(10_500, undefined, { signal });
+  await sleep(16_500, undefined, { signal });
   yield { type: "changes", position: 1n, changes: [] };
   await sleep(3_600_000, undefined, { signal });
 }

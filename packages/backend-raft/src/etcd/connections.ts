@@ -9,7 +9,7 @@ import { channel } from "node:diagnostics_channel";
 import type { Socket } from "node:net";
 import { BackendError } from "@engenho/sdk";
 import type { ChannelCredentials } from "@grpc/grpc-js";
-import { destroyWhenSilent } from "./silent-socket.ts";
+import { destroyWhenSilent, silenceLimitMs } from "./silent-socket.ts";
 
 /** The diagnostics channel on which Node publishes every new client socket. */
 const clientSockets = channel("net.client.socket");
@@ -44,17 +44,20 @@ export class Connections {
   /** The connected sockets, each with its `host:port`. */
   readonly #sockets = new Map<Socket, string>();
   readonly #connecting = new Set<Socket>();
+  readonly #silenceLimitMs: number;
   #isClosed = false;
 
   /**
    * Modifies `credentials`, so they must not be shared.
    *
+   * @param timeoutMs How long one operation waits.
    * @throws BackendError `unsupported` if the installed grpc-js lacks the private hook that this
    *   class wraps.
    */
-  constructor(credentials: ChannelCredentials) {
+  constructor(credentials: ChannelCredentials, timeoutMs: number) {
     assertConnectorHook(credentials);
     this.credentials = credentials;
+    this.#silenceLimitMs = silenceLimitMs(timeoutMs);
     const create = credentials._createSecureConnector.bind(credentials);
     credentials._createSecureConnector = (target, ...parameters) => {
       const connector = create(target, ...parameters);
@@ -112,7 +115,7 @@ export class Connections {
 
   #add(socket: Socket, target: string): void {
     this.#sockets.set(socket, target);
-    destroyWhenSilent(socket);
+    destroyWhenSilent(socket, this.#silenceLimitMs);
     socket.once("close", () => this.#sockets.delete(socket));
     if (this.#isClosed) socket.destroy();
   }
