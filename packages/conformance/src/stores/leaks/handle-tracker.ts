@@ -195,7 +195,9 @@ function isRuntimeTimer(frames: readonly string[]): boolean {
 
 /** A socket of the global `fetch`, which cannot be closed, or one that `onHttpRequest` follows. */
 function isRuntimePool(frames: readonly string[]): boolean {
-  return frames.some((place) => /^node:(?:internal\/deps\/undici|_http_agent)/.test(place));
+  // The agent's module is `_http_agent` in Node 24, and `internal/http/agent` in Node 26.
+  const pools = /^node:(?:internal\/deps\/undici|_http_agent|internal\/http\/agent)/;
+  return frames.some((place) => pools.test(place));
 }
 
 /** Pools have no common interface, but nearly all say what they are in a package or file name. */
