@@ -46,15 +46,15 @@ test.each(Object.entries(creations))("a lock file from %s fails a quick run", as
   expect(fs.promises.open).toBe(open);
 });
 
-test.each(["1", "2"])(
-  "so does one from a writeFile that was saved on import (%s workers)",
-  async (workers) => {
-    const args = ["--quick", "--filter", "CORE-001,CORE-017", "--workers", workers];
-    const { status, stdout } = await runCommand(["test/fixtures/saved-write-file.ts", ...args]);
-    expect(stdout).toContain("simultaneous opens of an exclusive store gave more than one handle");
-    expect(status).toBe(1);
-  },
-);
+test.each([
+  ["writeFile", "1"],
+  ["open", "2"],
+])("so does one from %s that was saved on import (%s workers)", async (SAVED, workers) => {
+  const args = ["--quick", "--filter", "CORE-001,CORE-017", "--workers", workers];
+  const { status, stdout } = await runCommand(["test/fixtures/saved-calls.ts", ...args], { SAVED });
+  expect(stdout).toContain("simultaneous opens of an exclusive store gave more than one handle");
+  expect(status).toBe(1);
+});
 
 test("a smoke run races only if the failure is listed", async () => {
   const lockFile = lockFileSubject(creations.open);

@@ -15,8 +15,9 @@ const delayTurns = 10;
 const slowedScopes = new Set<unknown>();
 let restorers: readonly (() => void)[] = [];
 
-// This wrapper comes before the subject loads, and stays, because `promisify` and fs-extra keep the
-// function that they find.
+// These wrappers come before the subject loads, and stay, because `promisify` and fs-extra keep the
+// functions that they find.
+wrap(fs, "open", callBackLater);
 wrap(fs, "writeFile", writeFileInSteps);
 syncBuiltinESMExports();
 
@@ -26,7 +27,6 @@ export async function withSlowWrites<T>(action: () => Promise<T>): Promise<T> {
   if (scope === undefined) return await action();
   if (slowedScopes.size === 0) {
     restorers = [
-      wrap(fs, "open", callBackLater),
       wrap(fs.promises, "open", resolveLater),
       wrap(fs.promises, "writeFile", supplyDataLater),
       wrap(fs.promises, "appendFile", supplyDataLater),
