@@ -42,12 +42,28 @@ test.for([
   ["a shorter form", 1],
 ] as const)("a client's error fails a scenario if only %s was blocked", async ([, slowSize]) => {
   const step = sizedStep(2, async ({ backend }, _random, size) => {
+    await backend.apply(
+      "yaml",
+      Buffer.from("{ apiVersion: v1, kind: Pod, metadata: { name: a } }"),
+    );
     await assertResolves(backend.snapshot(size === slowSize ? blocked : undefined), "snapshot");
   });
   expect(await runOne(shrinking(step), rejecting(constraint), overloaded)).toMatchObject({
     status: "failed",
     message: expect.stringContaining("constraint failed"),
   });
+});
+
+test("a shared client may repeat its timeout in a new store, until a write succeeds", async () => {
+  const step = sizedStep(2, async ({ backend }, _random, size) => {
+    await assertResolves(backend.snapshot(size === 2 ? blocked : undefined), "snapshot");
+  });
+  const report = await runOne(
+    shrinking(step),
+    rejecting(() => new Error("timed out")),
+    overloaded,
+  );
+  expect(report).toMatchObject({ status: "skipped", notJudged: true });
 });
 
 test.for([

@@ -22,7 +22,10 @@ const timeoutCodes: ReadonlySet<ErrorCode> = new Set(["timeout", "unavailable", 
 export class CallLog {
   readonly #pending = new Set<HistoryEntry>();
   readonly #settled = new Map<string, { count: number; milliseconds: number }>();
-  readonly #storesWithLateErrors = new WeakSet<StoreHistory>();
+  /** When a call last rejected late enough for a timeout. */
+  #lateErrorAtMs: number | undefined;
+  /** When each store's latest successful apply began. */
+  readonly #appliedAtMs = new WeakMap<StoreHistory, number>();
   /** Whether `close` stopped waiting for a write that may still be in flight. */
   hasGivenUp = false;
   /** The errors of calls that the backend itself gave up on after a long wait. */
@@ -30,8 +33,8 @@ export class CallLog {
   /** Errors of calls and opens during most of which this process was blocked, with that time. */
   readonly starved: Map<Error, number> = new Map();
   /**
-   * Untranslated errors that came too soon for a timeout, as did all earlier errors of their store.
-   * After a timeout, a client may repeat its error at once.
+   * Untranslated errors that came too soon for a timeout. After a timeout, a client may repeat its
+   * error at once, in every store that shares it. So a store must first write again.
    */
   readonly prompt: WeakSet<Error> = new WeakSet();
   readonly history: CallHistory = new CallHistory(blockedMs);
@@ -91,8 +94,11 @@ export class CallLog {
     // The SDK reports a change stream that stays silent for `feedTimeoutMs` as `unavailable`.
     const hasCode = BackendError.is(result) && result.code !== "internal";
     if (type === "call" && hasCode && tookMs >= shortestTimeoutMs) this.timeouts.add(result);
-    if (tookMs >= shortestTimeoutMs / 2) this.#storesWithLateErrors.add(store);
-    if (!hasCode && !this.#storesWithLateErrors.has(store)) this.prompt.add(result);
+    if (tookMs >= shortestTimeoutMs / 2) this.#lateErrorAtMs = performance.now();
+    const hasRecovered =
+      this.#lateErrorAtMs === undefined ||
+      (this.#appliedAtMs.get(store) ?? 0) > this.#lateErrorAtMs;
+    if (!hasCode && hasRecovered) this.prompt.add(result);
   }
 
   /** Describes the verb that took the most time, such as `700 calls of apply (43 ms each)`. */
@@ -118,6 +124,7 @@ export class CallLog {
   #end(entry: HistoryEntry, store: StoreHistory): void {
     noteCallEnd();
     this.noteRejection(entry, store);
+    if (entry.name === "apply" && !entry.isRejected) this.#appliedAtMs.set(store, entry.startedMs);
     this.#pending.delete(entry);
     if (!this.#hasOvertaken(entry)) noteProgress();
     const sum = this.#settled.get(entry.name) ?? { count: 0, milliseconds: 0 };
