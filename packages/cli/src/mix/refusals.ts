@@ -66,7 +66,7 @@ function refusalOf(
   // A server with the old routes may have written them after the move.
   if (problems.some(({ code }) => code === "stale"))
     clauses.push(
-      "the leftovers may be newer than the mix's copies: save them, and compare them once the mix opens",
+      "those resources may be newer than the mix's copies: save them, and compare them once the mix opens",
     );
   const isLoss = problems.some(({ code }) => ["missing", "old", "restoring"].includes(code));
   if (isLoss && findProblems(decision, true).length === 0) {
