@@ -54,6 +54,8 @@ export function testEnvironment(shell, { installs }) {
     TMPDIR: realpathSync(tmpdir()),
     LANG: "C.UTF-8",
     TERM: "xterm",
+    // Without it, bash takes a socket on stdin for a remote login, and reads the bashrc files.
+    SHLVL: "1",
     NODE_ENV: "test",
     PYTHONDONTWRITEBYTECODE: "1",
   };
