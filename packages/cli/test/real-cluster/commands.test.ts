@@ -1,5 +1,6 @@
 /** `apply`, `get`, `delete` and `serve` on a real cluster. */
 
+import { subscribe, unsubscribe } from "node:diagnostics_channel";
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { describe, expect, test } from "vitest";
@@ -8,6 +9,16 @@ import { eventually, startCluster } from "./cluster.ts";
 import { configMap, definition, deployment, manifest, namespace } from "./manifests.ts";
 
 const started = await startCluster();
+
+/** The paths that this process requests during the work. */
+async function requestsOf(work: () => Promise<unknown>): Promise<readonly string[]> {
+  const paths: string[] = [];
+  const note = (message: unknown): void =>
+    void paths.push((message as { headers: { ":path": string } }).headers[":path"]);
+  subscribe("http2.client.stream.created", note);
+  await work().finally(() => unsubscribe("http2.client.stream.created", note));
+  return paths;
+}
 
 describe.skipIf(started === undefined)("on a real cluster", { timeout: 600_000 }, () => {
   if (started === undefined) return;
@@ -212,5 +223,44 @@ describe.skipIf(started === undefined)("on a real cluster", { timeout: 600_000 }
     expect(await deleting).toMatchObject({ status: 0 });
     await engenho("delete", "svc", "web", ...inStore);
     expect(await isAlive("service web -n earlier")).toBe(false);
+  });
+
+  test.for(["alone", "mixed"])("%s, an object costs a few requests and no list", async (name) => {
+    await others("create -f -", namespace(name));
+    const routes = `routes: [{ namespaces: [${name}], store: "${address(name)}" }], otherwise: ./rest`;
+    const faces = `faces: [{ name: a, protocol: kubernetes, store: { ${routes} } }]`;
+    const store = name === "alone" ? address(name) : await fileWith("mix.yaml", faces);
+    const count = 20;
+    const places = Array.from({ length: count }, (_, index) => (index % 2 ? name : "default"));
+    for (const [step, verb] of ["apply", "apply", "delete"].entries()) {
+      const manifests = places.map((place, index) =>
+        configMap(`name: counted-${index}, namespace: ${place}`, `step: "${step}"`),
+      );
+      const file = await fileWith("manifests.yaml", manifests.join(""));
+      const paths = await requestsOf(() => engenho(verb, "-f", file, "--store", store));
+      const ofObject = paths.filter((path) => path.includes("/counted-11"));
+      expect(ofObject.length).toBeGreaterThan(0);
+      expect(ofObject.length).toBeLessThanOrEqual(10);
+      // The start of a command lists every kind a few times.
+      const ofOtherKind = paths.filter((path) => /\/podtemplates\?(?!.*watch=)/.test(path));
+      expect(ofOtherKind.length).toBeLessThan(count / 2);
+    }
+  });
+
+  test("the next read of an object shows another client's create, edit, damage and delete", async () => {
+    const store = address("fresh");
+    const { face } = await serve(store);
+    const read = () => face("get cm fresh --ignore-not-found -o jsonpath={.data.a}");
+    expect(await read()).toBe("");
+    await apply(store, configMap("name: fresh"));
+    expect(await read()).toBe("b");
+    await others(`patch cm fresh -p {"data":{"a":"c"}}`);
+    expect(await read()).toBe("c");
+    await others("annotate cm fresh --overwrite engenho.dev/applied=x");
+    await expect(read()).rejects.toThrow("is damaged");
+    await apply(store, configMap("name: fresh"));
+    expect(await read()).toBe("b");
+    await others("delete cm fresh");
+    expect(await read()).toBe("");
   });
 });

@@ -4,7 +4,7 @@
  */
 
 import { builtInKinds } from "../kinds/built-in-kinds.ts";
-import { apiVersionOf, isStored, type Kind } from "../kinds/kind.ts";
+import { apiVersionOf, isStored, type Kind, qualifiedName } from "../kinds/kind.ts";
 import { definitionKind, namespaceKind, type ObjectStore } from "../resources/object-store.ts";
 import { ApiError, unknownPath } from "./api-error.ts";
 import type { ApiRequest } from "./exchange.ts";
@@ -27,12 +27,16 @@ export async function resolveTarget(
     if (target === undefined) throw unknownResource(path, await store.kinds());
     if (!store.needsCatchUp || acceptsStale) return target;
     const hasDefinition = target.kind.custom !== undefined && store.simulates(definitionKind);
-    const mayCreate = target.namespace !== undefined && !["GET", "DELETE"].includes(request.method);
+    const { kind, namespace } = target;
+    const definition = { namespace: undefined, name: qualifiedName(kind) };
+    const mayCreate = namespace !== undefined && !["GET", "DELETE"].includes(request.method);
     // Together, these cost the store one round trip.
     await Promise.all([
       catchUpObjects(store, target, request),
-      hasDefinition && store.catchUp(definitionKind),
-      mayCreate && store.simulates(namespaceKind) && store.catchUp(namespaceKind),
+      hasDefinition && store.catchUp(definitionKind, definition),
+      mayCreate &&
+        store.simulates(namespaceKind) &&
+        store.catchUp(namespaceKind, { namespace: undefined, name: namespace }),
     ]);
     // With an outdated schema, a write would drop the fields that another server has just added.
     if (!hasDefinition || targetOf(path, await store.kinds())?.kind === target.kind) return target;
