@@ -1,11 +1,22 @@
-/** An admission webhook that changes or rejects applied objects. */
+/** An admission webhook that changes or rejects applied objects, or never answers. */
 
 import { once } from "node:events";
 import { createServer, type Server } from "node:https";
-import type { AddressInfo } from "node:net";
-import { afterAll, describe, expect, test } from "vitest";
+import { type AddressInfo, createServer as createTcpServer } from "node:net";
+import { startRelay } from "@engenho/conformance";
+import { afterAll, describe, expect, onTestFinished, test } from "vitest";
+import { createKubeBackend } from "../src/index.ts";
 import { certificate } from "./certificate.ts";
-import { requesterOf, configMap, controlPlane, failureOf, open, refOf, textOf } from "./support.ts";
+import {
+  requesterOf,
+  configMap,
+  controlPlane,
+  failureOf,
+  json,
+  open,
+  refOf,
+  textOf,
+} from "./support.ts";
 
 const plane = await controlPlane();
 
@@ -108,5 +119,62 @@ describe.skipIf(plane === undefined)("a webhook", () => {
       Buffer.concat([configMap("frozen", "frozen"), Buffer.from("immutable: true")]),
     );
     expect(await textOf(store, refOf("frozen"))).toContain("immutable: false");
+  });
+
+  test("that is silent and ignored delays a write, unless the write has a reason to end", async () => {
+    let calls = 0;
+    const silent = createTcpServer((socket) => {
+      calls++;
+      socket.on("error", () => {}).resume();
+    });
+    await once(silent.listen(0, "127.0.0.1"), "listening");
+    onTestFinished(() => void silent.close());
+    const path = "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations";
+    const webhook = {
+      name: "silent.engenho.dev",
+      clientConfig: { url: `https://127.0.0.1:${(silent.address() as AddressInfo).port}/` },
+      rules: [{ operations: ["*"], apiGroups: [""], apiVersions: ["v1"], resources: ["secrets"] }],
+      failurePolicy: "Ignore",
+      sideEffects: "None",
+      admissionReviewVersions: ["v1"],
+    };
+    const relay = await startRelay({
+      host: "127.0.0.1",
+      port: Number(new URL(plane.endpoint).port),
+    });
+    onTestFinished(() => relay.close());
+    const options = { bearerToken: plane.token, tls: { ca: plane.ca }, kinds: ["Secret"] };
+    await using patient = await createKubeBackend({ ...options, endpoint: plane.endpoint });
+    await using relayed = await createKubeBackend({
+      ...options,
+      endpoint: `https://127.0.0.1:${relay.port}`,
+    });
+    const hasty = await open(plane, { timeoutMs: 8_000 });
+    const secret = (name: string) =>
+      json({ apiVersion: "v1", kind: "Secret", metadata: { name, namespace: "default" } });
+    await requesterOf(plane)("POST", path, { metadata: { name: "silent" }, webhooks: [webhook] });
+
+    // The server starts to call the webhook after a short delay.
+    const held = once(silent, "connection");
+    let onDeadConnection: Promise<unknown> | undefined;
+    const isHeld = (): boolean => calls > 0;
+    for (let probe = 0; !isHeld(); probe++) {
+      onDeadConnection = relayed.apply("json", secret(`probe-${probe}`));
+      await Promise.race([held, onDeadConnection]);
+    }
+    relay.silence();
+    const results = await Promise.allSettled([
+      patient.apply("json", secret("default")),
+      hasty.apply("json", secret("timeout")),
+      patient.apply("json", secret("signal"), { signal: AbortSignal.timeout(1_000) }),
+      onDeadConnection,
+    ]);
+    expect(results).toMatchObject([
+      { value: { operation: "created" } },
+      { reason: { code: "timeout" } },
+      { reason: { code: "aborted" } },
+      // A write that had waited for its time limit would be a `timeout`.
+      { reason: { code: "unavailable", outcome: "unknown" } },
+    ]);
   });
 });
