@@ -81,3 +81,17 @@ describe.skipIf(plane === undefined)("one kind's server", () => {
     expect(await otherUser(plane).exists(object)).toBe(true);
   });
 });
+
+test.skipIf(plane === undefined)("an open whose lists are throttled advises kinds", async () => {
+  if (plane === undefined) return;
+  const refusal = { status: 429, text: "Too many requests.", headers: { "retry-after": "600" } };
+  const proxy = await startProxy(plane, (path) =>
+    path.includes("/secrets?") ? refusal : undefined,
+  );
+  await expect(open(plane, proxy.access)).rejects.toMatchObject({
+    code: "unavailable",
+    retryable: true,
+    reason: expect.stringContaining("?kinds="),
+  });
+  await open(plane, { ...proxy.access, kinds: ["ConfigMap"] });
+});

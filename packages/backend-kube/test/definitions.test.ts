@@ -53,10 +53,15 @@ describe.skipIf(plane === undefined)("without reopening", () => {
       store.apply("json", json(definitionOf("Site", "Cluster", versions)));
     const definition = await define("v1");
     const { ref } = await store.apply("json", json(custom("Site")));
+    expect(store.diagnostics()["warnings"]).toBeUndefined();
     await define("v1", "v2");
+    await expect
+      .poll(() => store.diagnostics()["warnings"])
+      .toEqual([expect.stringMatching(/applied as \S+\/v1, .* refuse a snapshot .* in v2/)]);
     const next = await store.apply("json", json(custom("Site", undefined, "v2")));
     expect(next.operation).toBe("replaced");
     expect(await textOf(store, ref, "json")).toContain("/v2");
+    expect(store.diagnostics()["warnings"]).toBeUndefined();
     await store.delete(definition.ref);
     await expect.poll(() => store.resourceCount()).toBe(0);
     await define("v1");
