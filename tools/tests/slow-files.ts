@@ -173,6 +173,7 @@ const namesByFolder: Readonly<Record<string, readonly string[]>> = {
     "inspect",
     "kubeadm",
     "kubernetes-storage",
+    "large-input",
     "mix/copies",
     "mix/failovers",
     "mix/fence",

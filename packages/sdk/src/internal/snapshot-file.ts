@@ -18,9 +18,14 @@ export interface SnapshotFile {
 
 const hashLength = 32;
 
+/** The most that Node reads from a file, or hashes, at once. */
+export const maxFileBytes: number = 2 ** 31 - 1;
+
 /**
  * Adds the hash and the skipped kinds to a snapshot that has at least one entry. Returns the pieces
  * of the file, which share the snapshot's memory.
+ *
+ * @throws BackendError `too_large` if `restore` could not read the file.
  */
 export function encodeSnapshotFile(
   snapshot: Uint8Array,
@@ -29,6 +34,10 @@ export function encodeSnapshotFile(
   const zeros = new Uint8Array(hashLength);
   const [start, rest] = withNotes(snapshot, { skippedKinds, hash: zeros });
   if (rest.length === 0) return [start];
+  if (start.length + rest.length > maxFileBytes) {
+    const fix = "back the store up into a new directory with engenho copy";
+    throw new BackendError("too_large", `a snapshot file cannot exceed 2 GiB: ${fix}`);
+  }
   // The hash is the file's first value, so no other run of zeros precedes it.
   const offset = Buffer.from(start).indexOf(zeros);
   const hole = start.subarray(offset, offset + hashLength);
