@@ -4,6 +4,7 @@ import { mkdir } from "node:fs/promises";
 import { isAbsolute, join } from "node:path";
 import { BackendError, createBackend, type KindDomain, type StoreBackend } from "@engenho/sdk";
 import { fileError } from "@engenho/sdk/files";
+import { isSwitchedOn } from "@engenho/sdk/internal";
 import { Bus } from "./bus.ts";
 import { unitInspector } from "./live-unit.ts";
 import { Manager } from "./manager.ts";
@@ -94,11 +95,11 @@ async function openDriver(
     root = "/",
     userUnits = false,
     unitPrefix: prefix = "",
-    adopt = false,
     autoReload = true,
     readOnly = false,
     stopTimeoutMs = 10_000,
   } = options;
+  const adopt = isSwitchedOn(options.adopt);
   const defaultHost = userUnits ? userHost(root) : systemHost(root);
   const directory = options.directory ?? join(defaultHost.stateDirectory, folder);
   const bus = new Bus(defaultHost.socket);

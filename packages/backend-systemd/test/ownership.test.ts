@@ -38,6 +38,8 @@ describe.skipIf(problem !== undefined)("a unit without a file is a conflict", ()
     const body = unit("Mount", "srv-hand", { Mount, ...enabled });
     const store = await openStore({ root: machine.root });
     await expect(store.apply("json", body)).rejects.toMatchObject(conflict);
+    const untyped = await openStore({ root: machine.root, adopt: "false" as never });
+    await expect(untyped.apply("json", body)).rejects.toMatchObject(conflict);
     const adopting = await openStore({ root: machine.root, adopt: true });
     await adopting.apply("json", body);
     expect((await machine.run("ls", "/srv/hand")).output).toBe("a\n");

@@ -6,6 +6,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { BackendError } from "@engenho/sdk";
+import { isSwitchedOn } from "@engenho/sdk/internal";
 import type { RaftMemberOptions } from "../raft-options.ts";
 import { type MemberRecord, readMember } from "./member-file.ts";
 import { checkNodeId, checkUrl, defaultClientUrl } from "./member-urls.ts";
@@ -21,8 +22,8 @@ export interface MemberSettings {
 
 /** @throws TypeError for invalid or insecure options. */
 export function checkMemberOptions(options: RaftMemberOptions): MemberSettings {
-  const { nodeId, peers, clientUrl, tls, insecure = false } = options;
-  const policy = { hasTls: tls !== undefined, insecure };
+  const { nodeId, peers, clientUrl, tls, insecure } = options;
+  const policy = { hasTls: tls !== undefined, insecure: isSwitchedOn(insecure) };
   const check = (name: string, url: string): string => checkUrl(name, url, policy);
   const id = checkNodeId(nodeId);
   if (peers !== undefined && !Object.hasOwn(peers, id))

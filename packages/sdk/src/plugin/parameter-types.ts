@@ -12,7 +12,10 @@ export interface ParameterType<Value> {
 export interface ParameterTypes {
   /** Any text that is not empty. */
   readonly text: ParameterType<string>;
-  /** `true` or `1`, `false` or `0`. A parameter without a value is true. */
+  /**
+   * `true` or `1`, `false` or `0`. A parameter without a value is true, but `adopt=` and
+   * `allowPublicKeyRetrieval=` are refused, because those two turn a protection off.
+   */
   readonly boolean: ParameterType<boolean>;
   /** A whole number that is not negative. */
   readonly integer: ParameterType<number>;

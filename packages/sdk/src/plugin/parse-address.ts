@@ -1,7 +1,13 @@
 /** Splits an address into its scheme, target and typed query parameters. */
 
 import { invalidAddress } from "./invalid-address.ts";
-import type { ParameterType } from "./parameter-types.ts";
+import { parameter, type ParameterType } from "./parameter-types.ts";
+
+/**
+ * `adopt=$ADOPT` with an unset variable must not turn a protection off. Other switches still read
+ * an empty value as true, because existing addresses may rely on that.
+ */
+const emptySwitches: ReadonlySet<string> = new Set(["adopt=", "allowPublicKeyRetrieval="]);
 
 /** The parts of `scheme:target?name=value`. */
 export interface ParsedAddress<Parameters> {
@@ -44,7 +50,8 @@ export function parseAddress<Parameters extends object>(
       throw unknownParameter(scheme, isSafeToShow ? name : undefined, [...known.keys()]);
     }
     if (values.has(name)) throw invalidAddress(`the parameter ${name} appears twice: give it once`);
-    const value = type.parse(decode(name, text));
+    const isUnclear = type === parameter.boolean && emptySwitches.has(pair);
+    const value = isUnclear ? undefined : type.parse(decode(name, text));
     if (value === undefined) throw invalidAddress(`the parameter ${name} must be ${type.expected}`);
     values.set(name, value);
   }

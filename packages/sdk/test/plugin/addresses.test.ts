@@ -156,3 +156,15 @@ test.for([
 ] as const)("a message shows %s as %s", ([address, shown]) => {
   expect(redactMessage(address, address)).toBe(shown);
 });
+
+test.for(["adopt", "allowPublicKeyRetrieval"])("no false or empty value turns %s on", (name) => {
+  const parse = (value: string) =>
+    parseAddress(`db:?${name}=${value}`, { [name]: parameter.boolean }).parameters[name];
+  expect(["false", "0"].map(parse)).toEqual([false, false]);
+  for (const value of ["", "no", '"false"'])
+    expect(() => parse(value)).toThrow(expect.objectContaining({ code: "invalid_reference" }));
+});
+
+test("an empty value turns any other switch on", () => {
+  expect(parseAddress("db:?tls=", { tls: parameter.boolean }).parameters).toEqual({ tls: true });
+});
