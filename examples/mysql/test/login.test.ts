@@ -1,12 +1,12 @@
 /** TLS, Unix sockets and first opens, through each client library. */
 
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, rmSync } from "node:fs";
+import { copyFileSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { freePorts } from "@engenho/testbed";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { type Database, names, open, put, systems } from "./support.ts";
+import { type Database, names, open, patiently, put, systems } from "./support.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "mysql-example-"));
 afterAll(() => rmSync(directory, { recursive: true }));
@@ -45,11 +45,16 @@ for (const { name, plugin, server, start, createHolder } of systems) {
       await expect(open(plugin, address)).rejects.toThrow(/does not match/);
     });
 
-    test("a client certificate reaches the server", async () => {
+    test("a client certificate reaches the server, also while its key's file is missing", async () => {
       await database.sql(createHolder);
       const address = `${database.address.replace(/\w+@/, "holder@")}?store=held&tls&ca=${cert}`;
       await expect(open(plugin, address)).rejects.toMatchObject({ code: "permission_denied" });
-      await put(await open(plugin, `${address}&cert=${cert}&key=${key}`), "a");
+      copyFileSync(key, `${key}.copy`);
+      const store = await open(plugin, `${address}&cert=${cert}&key=${key}.copy`);
+      await put(store, "a");
+      rmSync(`${key}.copy`);
+      await database.restart();
+      await expect.poll(() => put(store, "b"), patiently).toBeDefined();
     });
 
     test("a missing database is not_found", async () => {

@@ -9,17 +9,18 @@ import { invalidAddress } from "@engenho/sdk";
 import {
   booleanOfVariable,
   readFileOfVariable,
+  TlsFiles,
   warnOfIgnoredProxy,
   warnOfIgnoredVariable,
   withoutUndefined,
 } from "@engenho/sdk/internal";
-import type { NomadBackendOptions } from "./nomad-options.ts";
+import type { Tls } from "./api/tls-options.ts";
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
 const tlsVariable = /^NOMAD_(?:CACERT|CAPATH|CLIENT_CERT|CLIENT_KEY|TLS_SERVER_NAME|SKIP_VERIFY)$/;
 
-export function tlsOf(environment: Environment): NomadBackendOptions["tls"] {
+export function tlsOf(environment: Environment): Tls {
   const cert = readFileOfVariable(environment, "NOMAD_CLIENT_CERT");
   const key = readFileOfVariable(environment, "NOMAD_CLIENT_KEY");
   if ((cert === undefined) !== (key === undefined)) {
@@ -27,10 +28,18 @@ export function tlsOf(environment: Environment): NomadBackendOptions["tls"] {
       "only one of NOMAD_CLIENT_CERT and NOMAD_CLIENT_KEY is set: set both or neither",
     );
   }
+  const ca =
+    readFileOfVariable(environment, "NOMAD_CACERT") ?? readCaPath(environment["NOMAD_CAPATH"]);
+  const paths = {
+    ca: environment["NOMAD_CACERT"],
+    cert: environment["NOMAD_CLIENT_CERT"],
+    key: environment["NOMAD_CLIENT_KEY"],
+  };
   return withoutUndefined({
-    ca: readFileOfVariable(environment, "NOMAD_CACERT") ?? readCaPath(environment["NOMAD_CAPATH"]),
+    ca,
     cert,
     key,
+    files: new TlsFiles(paths, { ca, cert, key }),
     serverName: environment["NOMAD_TLS_SERVER_NAME"] || undefined,
     skipVerify: booleanOfVariable(environment, "NOMAD_SKIP_VERIFY"),
   });

@@ -2,7 +2,7 @@
 
 import { execFile, execFileSync } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { copyFileSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { type AddressInfo, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -10,7 +10,7 @@ import { promisify } from "node:util";
 import { BackendError } from "@engenho/sdk";
 import type { Postgres } from "@engenho/testbed";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { open, server, start } from "./support.ts";
+import { open, patiently, put, server, start } from "./support.ts";
 
 // A real server does this only when it runs out of processes, or crashes.
 test.each([
@@ -67,6 +67,29 @@ describe.skipIf(server === undefined)("as in psql", () => {
   afterAll(async () => {
     await database.close();
     rmSync(home, { recursive: true });
+  });
+
+  test("a new connection presents the last whole pair of certificate and key", async () => {
+    const install = (name: string, type: string): void =>
+      copyFileSync(join(home, `${name}.${type}`), join(home, `current.${type}`));
+    const command = `req -x509 -newkey rsa:2048 -nodes -keyout next.key -out next.crt -subj /CN=next -CA holder.crt -CAkey holder.key`;
+    execFileSync("openssl", command.split(" "), { cwd: home, stdio: "pipe" });
+    for (const type of ["crt", "key"]) install("holder", type);
+    const files = `sslcert=${home}/current.crt&sslkey=${home}/current.key`;
+    const address = `postgres://encrypted@127.0.0.1:${database.port}/postgres?${files}`;
+    const store = await open(address, { PGAPPNAME: "renewed" });
+    const ofStore =
+      "FROM pg_stat_ssl JOIN pg_stat_activity USING (pid) WHERE application_name = 'renewed'";
+    async function expectAfterCut(name: string): Promise<void> {
+      await database.sql(`SELECT pg_terminate_backend(pid, 60000) ${ofStore}`);
+      await expect.poll(() => put(store, "a", name), patiently).toBeDefined();
+      expect(await database.sql(`SELECT client_dn ${ofStore}`)).toContain(`CN=${name}`);
+    }
+    install("next", "crt");
+    rmSync(join(home, "current.key"));
+    await expectAfterCut("holder");
+    install("next", "key");
+    await expectAfterCut("next");
   });
 
   test("a failure after the handshake does not lead to plain text", async () => {

@@ -79,7 +79,7 @@ export const layers: readonly Layer[] = [
   sdkLayer("plugin", contract),
   sdkLayer("program", [...backend, "sdk/plugin"]),
   sdkLayer("object-store", [...backend, "sdk/plugin"]),
-  sdkLayer("sql", [...backend, "sdk/plugin"]),
+  sdkLayer("sql", [...backend, "sdk/files", "sdk/plugin"]),
   sdkLayer("plugins", [...contract, "sdk/plugin", "sdk/program"]),
   sdkLayer("internal", [...backend, "sdk/files", "sdk/plugin", "sdk/plugins"]),
   sdkLayer("memory", [...backend, "sdk/plugin"]),

@@ -12,11 +12,12 @@ import { request as httpsRequest } from "node:https";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { ConnectionOptions } from "node:tls";
 import { BackendError } from "@engenho/sdk";
-import { clientTlsOptions, reportProgress, withoutUndefined } from "@engenho/sdk/internal";
+import { reportProgress } from "@engenho/sdk/internal";
 import type { NomadBackendOptions } from "../nomad-options.ts";
 import { apiError, type ApiResponse, parseResponse } from "./api-error.ts";
 import { leasePool, type PoolLease, poolSize } from "./connection-pool.ts";
 import { inSharedContext } from "./shared-context.ts";
+import { currentTlsOptions, tlsIdentityOf } from "./tls-options.ts";
 
 /** One request. */
 export interface ApiRequest {
@@ -53,7 +54,7 @@ export class ApiClient {
   readonly #socketPath: string | undefined;
   readonly #region: string | undefined;
   readonly #headers: Readonly<Record<string, string>>;
-  readonly #tls: ConnectionOptions | undefined;
+  readonly #tls: (() => ConnectionOptions) | undefined;
   readonly #pool: PoolLease;
   readonly #timeoutMs: number;
   readonly #closing = new AbortController();
@@ -69,8 +70,8 @@ export class ApiClient {
     this.host = this.#socketPath ?? url.host;
     this.#region = region;
     this.#headers = token === undefined ? {} : { "x-nomad-token": token };
-    const settings = tlsSettingsOf(tls);
-    this.#tls = url.protocol === "https:" ? tlsOptionsOf(url.hostname, settings) : undefined;
+    const settings = tlsIdentityOf(tls);
+    this.#tls = url.protocol === "https:" ? currentTlsOptions(url.hostname, tls) : undefined;
     this.identity = digestOf([address, token, region, settings]);
     this.#pool = leasePool(digestOf([url.protocol, this.host, settings]), connections, this.#tls);
     this.#timeoutMs = timeoutMs;
@@ -177,7 +178,7 @@ export class ApiClient {
     if (this.#tls === undefined)
       return httpRequest(url, { method, headers, agent, socketPath: this.#socketPath });
     // The pool has the TLS options already.
-    return httpsRequest(url, { ...(agent === false && this.#tls), method, headers, agent });
+    return httpsRequest(url, { ...(agent === false && this.#tls()), method, headers, agent });
   }
 
   /**
@@ -248,24 +249,6 @@ export class ApiClient {
       outcome: wasNeverSent ? "none" : outcome,
       cause,
     });
-  }
-}
-
-function tlsSettingsOf(tls: NomadBackendOptions["tls"] = {}): ConnectionOptions {
-  const [ca, cert, key] = [tls.ca, tls.cert, tls.key].map((pem) =>
-    pem ? Buffer.from(pem) : undefined,
-  );
-  const rejectUnauthorized = tls.skipVerify === true ? false : undefined;
-  return withoutUndefined({ ca, cert, key, servername: tls.serverName, rejectUnauthorized });
-}
-
-/** @throws TypeError For an invalid client certificate or key. */
-function tlsOptionsOf(host: string, settings: ConnectionOptions): ConnectionOptions {
-  try {
-    return clientTlsOptions(host, settings);
-  } catch (cause) {
-    const problem = `tls must be certificates and their key in PEM: ${(cause as Error).message}`;
-    throw new TypeError(problem, { cause });
   }
 }
 

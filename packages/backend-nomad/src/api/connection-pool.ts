@@ -2,6 +2,7 @@
 
 import { Agent } from "node:http";
 import { Agent as TlsAgent } from "node:https";
+import { Socket } from "node:net";
 import type { ConnectionOptions } from "node:tls";
 
 /**
@@ -27,12 +28,12 @@ const pools = new Map<string, { readonly agent: Agent; readonly leases: Set<Pool
  * Returns the pool for a server.
  *
  * @param route Equal for clients with the same server and TLS settings.
- * @param tls Undefined for a server without TLS.
+ * @param tls Called for each connection. Undefined for a server without TLS.
  */
 export function leasePool(
   route: string,
   size: number,
-  tls: ConnectionOptions | undefined,
+  tls: (() => ConnectionOptions) | undefined,
 ): PoolLease {
   const key = `${route} ${size}`;
   const pool = pools.get(key) ?? { agent: createAgent(size, tls), leases: new Set<PoolLease>() };
@@ -49,7 +50,20 @@ export function leasePool(
   return lease;
 }
 
-function createAgent(size: number, tls: ConnectionOptions | undefined): Agent {
+function createAgent(size: number, tls: (() => ConnectionOptions) | undefined): Agent {
   const options = { keepAlive: true, maxSockets: size, timeout: idleTimeoutMs };
-  return tls === undefined ? new Agent(options) : new TlsAgent({ ...tls, ...options });
+  if (tls === undefined) return new Agent(options);
+  // A resumed session would keep the client certificate that it began with.
+  const agent = new TlsAgent({ ...options, maxCachedSessions: 0 });
+  const connect = agent.createConnection.bind(agent);
+  agent.createConnection = (request, onCreated) => {
+    try {
+      return connect({ ...request, ...tls() }, onCreated);
+    } catch (error) {
+      // For a request that has waited in the queue, nothing would catch this.
+      onCreated?.(error as Error, new Socket());
+      return undefined;
+    }
+  };
+  return agent;
 }

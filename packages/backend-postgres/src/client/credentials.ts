@@ -3,7 +3,11 @@
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { checkServerIdentity, type ConnectionOptions, createSecureContext } from "node:tls";
 import { BackendError, invalidAddress, type TcpEndpoint } from "@engenho/sdk";
+import { TlsFiles, type TlsTexts } from "@engenho/sdk/internal";
 import type { Settings } from "./address.ts";
+
+/** The connections of one address share these, because a pipe can be read only once. */
+const tlsFiles = new WeakMap<Settings["files"], TlsFiles>();
 
 /** Returns the given password, or else that of the first matching line of the password file. */
 export function passwordFor({ host, port }: TcpEndpoint, settings: Settings): string {
@@ -34,22 +38,19 @@ export function passwordFor({ host, port }: TcpEndpoint, settings: Settings): st
 /** As in libpq, any mode verifies the chain if there is a root certificate. */
 export function tlsOptionsFor(host: string, settings: Settings): ConnectionOptions {
   const { sslmode, usesSystemRoots } = settings;
-  const ca = usesSystemRoots ? undefined : readPem("sslrootcert", settings);
+  const { ca, crl, cert, key } = readTlsFiles(settings);
   const hasRoots = usesSystemRoots || ca !== undefined;
   if (sslmode.startsWith("verify-") && !hasRoots)
     throw invalidAddress(
       `sslmode=${sslmode} needs a root certificate: set sslrootcert to a file, or to system`,
     );
-  // Node reads only the first list of a text.
-  const crl = readPem("sslcrl", settings)?.match(/.*?-----END X509 CRL-----/gs) ?? undefined;
-  const cert = readPem("sslcert", settings);
-  const key = cert === undefined ? undefined : readPem("sslkey", settings);
   try {
     return {
       // An empty list spares Node the loading of its own roots.
       secureContext: createSecureContext({
         ca: usesSystemRoots ? undefined : ca || [],
-        crl,
+        // Node reads only the first list of a text.
+        crl: crl?.match(/.*?-----END X509 CRL-----/gs) ?? crl,
         cert,
         key,
         passphrase: settings.sslpassword,
@@ -63,6 +64,25 @@ export function tlsOptionsFor(host: string, settings: Settings): ConnectionOptio
       `a TLS file cannot be used (${(error as Error).message}): check sslcert, sslkey, sslpassword and sslcrl`,
     );
   }
+}
+
+function readTlsFiles(settings: Settings): TlsTexts {
+  const { files, usesSystemRoots, sslpassword } = settings;
+  const known = tlsFiles.get(files);
+  if (known !== undefined) return known.read();
+  const ca = usesSystemRoots ? undefined : readPem("sslrootcert", settings);
+  const crl = readPem("sslcrl", settings);
+  const cert = readPem("sslcert", settings);
+  const key = cert === undefined ? undefined : readPem("sslkey", settings);
+  const paths = {
+    ca: usesSystemRoots ? undefined : files.sslrootcert.path,
+    crl: files.sslcrl.path,
+    cert: files.sslcert.path,
+    key: files.sslkey.path,
+  };
+  const first = { ca, crl, cert, key };
+  tlsFiles.set(files, new TlsFiles(paths, first, sslpassword));
+  return first;
 }
 
 const pemLabels = {
