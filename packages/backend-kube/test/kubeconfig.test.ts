@@ -6,6 +6,7 @@ import os, { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { findAccess } from "../src/access/find-access.ts";
+import { certificate } from "./certificate.ts";
 
 async function directory(): Promise<string> {
   const path = await mkdtemp(join(tmpdir(), "engenho-kubeconfig-"));
@@ -224,4 +225,36 @@ test("a user without a home directory has no kubeconfig, and a Pod's namespace m
 test("a token that was read from a file loses its line break", async () => {
   const access = await findAccess({ endpoint: "https://one.test", bearerToken: "1a\r\n" });
   expect(await access.authorization(false)).toBe("Bearer 1a");
+});
+
+test.for([
+  ...["true", '"true"', "yes"].map((value) => ({ value, verifies: false })),
+  ...["false", '"false"', '"no"', "0", '"0"', '""', "null"].map((value) => ({
+    value,
+    verifies: true,
+  })),
+])("insecure-skip-tls-verify: $value verifies: $verifies", async ({ value, verifies }) => {
+  const kubeconfig = join(await directory(), "config");
+  await writeFile(
+    kubeconfig,
+    configOf("one", "{token: a}", `, insecure-skip-tls-verify: ${value}`),
+  );
+  const access = await findAccess({ kubeconfig }, {});
+  expect(await access.tls()).toMatchObject({ rejectUnauthorized: verifies });
+});
+
+test("a renewed client certificate is used once its key is there too", async () => {
+  const at = await directory();
+  const kubeconfig = join(at, "config");
+  await writeFile(kubeconfig, configOf("one", "{client-certificate: cert, client-key: key}"));
+  const [first, second] = [await certificate(), await certificate()];
+  await writeFile(join(at, "cert"), first.cert);
+  await writeFile(join(at, "key"), first.key);
+  const access = await findAccess({ kubeconfig }, {});
+  expect(await access.tls()).toMatchObject(first);
+  await writeFile(join(at, "cert"), second.cert);
+  await rm(join(at, "key"));
+  expect(await access.tls()).toMatchObject(first);
+  await writeFile(join(at, "key"), second.key);
+  expect(await access.tls()).toMatchObject(second);
 });
