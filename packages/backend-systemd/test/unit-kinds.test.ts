@@ -265,6 +265,16 @@ describe.skipIf(problem !== undefined)("a drop-in", () => {
     });
   });
 
+  test("quotes a unit's name in the command that it suggests", async () => {
+    const name = String.raw`my\x2dapp`;
+    await (await openStore({ root: machine.root })).apply("json", daemon(name));
+    await machine.expectActive(name);
+    const store = await openStore({ root: machine.root });
+    const body = dropIn(`${name}.service.env`, { Environment: "A=1" });
+    const { warnings } = await store.apply("json", body);
+    expect(warnings).toEqual([expect.stringContaining(`systemctl restart '${name}.service'`)]);
+  });
+
   test("can complete a unit that cannot be loaded alone, also in a restore", async () => {
     const store = await openStore({ root: machine.root });
     await store.apply("json", dropIn("partial.service.run", sleeps.Service));

@@ -3,6 +3,7 @@
  */
 
 import type { StoredEntry } from "@engenho/sdk";
+import { shellQuote } from "@engenho/sdk/internal";
 import { listObjects } from "../api/list-objects.ts";
 import { placeOf } from "../objects/kube-object.ts";
 import type { StoreParts } from "../store-parts.ts";
@@ -44,14 +45,14 @@ export async function lostVolumeWarning(
   if (candidates.some(([, spec]) => isFree(spec))) return undefined;
 
   const [name, spec] = candidates[0] ?? [];
-  if (spec === undefined)
+  if (name === undefined || spec === undefined)
     return volumeName ? `its volume ${volumeName} does not exist, so it stays unbound` : undefined;
   if (!isForClaim(spec)) {
     const other = `${spec.claimRef?.namespace}/${spec.claimRef?.name}`;
     return `its volume ${name} is reserved for the claim ${other}, so it stays unbound`;
   }
   const effect = volumeName ? "stays unbound" : "stays unbound or gets a new, empty volume";
-  const patch = `kubectl patch pv ${name} -p '{"spec":{"claimRef":{"uid":null}}}'`;
+  const patch = `kubectl patch pv ${shellQuote(name)} -p '{"spec":{"claimRef":{"uid":null}}}'`;
   return `its volume ${name} is still reserved for the deleted claim, so it ${effect}; clear the uid in the volume's claimRef: ${patch}`;
 }
 

@@ -3,6 +3,7 @@
  * nothing happens.
  */
 
+import { shellQuote } from "@engenho/sdk/internal";
 import { type ContainerStatus, containerStatus, timestamp } from "./container-status.ts";
 import {
   hasStopped,
@@ -119,7 +120,7 @@ function defaultWaiting(
   if (observed.run === undefined || !hasStopped(observed)) return { reason: "ContainerCreating" };
   return {
     reason: "Stopped",
-    message: `its unit is not running: see systemctl status ${pod.name}`,
+    message: `its unit is not running: see systemctl status ${shellQuote(pod.name)}`,
   };
 }
 

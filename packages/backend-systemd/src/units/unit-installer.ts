@@ -1,6 +1,7 @@
 /** Puts a unit's file and links in place, and makes systemd use them. */
 
 import { ForeignObjectError } from "@engenho/sdk";
+import { shellQuote } from "@engenho/sdk/internal";
 import { isRunning } from "../manager.ts";
 import type { SupervisorParts } from "../supervisor.ts";
 import { withoutMark } from "../unit-files.ts";
@@ -144,7 +145,7 @@ export class UnitInstaller {
     if (outdated.length === 0) return warnings;
     return [
       ...warnings,
-      `the change takes effect at the next start: systemctl restart ${outdated.join(" ")}`,
+      `the change takes effect at the next start: systemctl restart ${outdated.map(shellQuote).join(" ")}`,
     ];
   }
 

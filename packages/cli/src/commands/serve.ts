@@ -278,8 +278,8 @@ async function announce(
   }
   terminal.log(`${name} is at ${server.url}, until Ctrl-C. In another terminal:\n`);
   if (kubeconfig === undefined) {
-    terminal.log(`kubectl --server ${server.url} get all --all-namespaces`);
-    onAnnounced(`--master=${server.url}`);
+    terminal.log(`kubectl --server ${shellWord(server.url)} get all --all-namespaces`);
+    onAnnounced(`--master=${shellWord(server.url)}`);
     return;
   }
   const { setVariable, example } = kubeconfigCommands(kubeconfig);

@@ -5,6 +5,7 @@
 
 import { setTimeout as sleep } from "node:timers/promises";
 import type { LiveState, ResourceRef, StoreBackend } from "@engenho/sdk";
+import { shellQuote } from "@engenho/sdk/internal";
 import { diagnosticLines } from "../stores/store-reader.ts";
 import { unitLines } from "./unit-diagnostics.ts";
 import type { Applied, Outcome } from "../kinds/kind.ts";
@@ -86,7 +87,7 @@ function outcomeOf(state: LiveState | undefined): Outcome {
   const unit = String(object["Unit"]);
   if (isStarting(state)) return { warnings: [`${unit} is still starting`] };
   if (ready !== false) return { warnings: [] };
-  const problem = `${unit}: ${reason}; see systemctl status ${unit}`;
+  const problem = `${unit}: ${reason}; see systemctl status ${shellQuote(unit)}`;
   // A program that has ended without an error may have done all that it was meant to do.
   const hasEnded =
     unit.endsWith(".service") &&

@@ -2,6 +2,7 @@
 
 import { existsSync } from "node:fs";
 import { relative } from "node:path";
+import { shellQuote } from "@engenho/sdk/internal";
 
 /** Returns `npx conformance`, or the Node command line when running from TypeScript source. */
 export function commandAsRun(script: string | undefined): string {
@@ -10,5 +11,5 @@ export function commandAsRun(script: string | undefined): string {
   const node = existsSync("node_modules/.bin/node") ? "node_modules/.bin/node" : "node";
   // Node 22 cannot parse all of the sources.
   const compiler = process.execArgv.includes("tsx") ? " --import tsx" : "";
-  return `${node}${compiler} --conditions=@engenho/source ${relative(process.cwd(), script)}`;
+  return `${node}${compiler} --conditions=@engenho/source ${shellQuote(relative(process.cwd(), script))}`;
 }

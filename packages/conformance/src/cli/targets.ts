@@ -6,7 +6,7 @@
 import { existsSync, statSync } from "node:fs";
 import { extname, isAbsolute, join, relative } from "node:path";
 import { hasScheme } from "@engenho/sdk/plugins";
-import { UsageError } from "@engenho/sdk/internal";
+import { shellQuote, UsageError } from "@engenho/sdk/internal";
 import type { SubjectReport } from "../verdict/report.ts";
 import { addressSubject, noticeOf } from "../subject/address-subject.ts";
 import { loadSubject } from "../subject/load-subject.ts";
@@ -85,7 +85,7 @@ function isAddress(text: string): boolean {
 function refuseClusterFile(path: string): void {
   if (!/\.ya?ml(?:#.*)?$/i.test(path)) return;
   throw new UsageError(
-    `${path} is not a module: to test a cluster file's mix, run engenho test ${path}`,
+    `${path} is not a module: to test a cluster file's mix, run engenho test ${shellQuote(path)}`,
   );
 }
 

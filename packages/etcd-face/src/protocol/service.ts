@@ -1,6 +1,7 @@
 /** etcd's methods, independent of the transport. */
 
 import type { Draft } from "@engenho/sdk/internal";
+import { shellQuote } from "@engenho/sdk/internal";
 import type { Bridge } from "../keyspace/handover.ts";
 import { RangeIndex } from "../keyspace/range-index.ts";
 import type { Engine } from "../storage/engine.ts";
@@ -106,8 +107,8 @@ export class Service {
     // The store holds no history, so there is no space to free.
     this.#onRead(defragmentMethod, () => ({ header: headerAt(keyspace.revision) }));
     this.unary.set(snapshotPath, () => {
-      const address = url.startsWith("https:") ? `'${url}?ca=FILE&cert=FILE&key=FILE'` : url;
-      const message = `this server has no etcd database to save: run engenho snapshot ${address} backup.cbor`;
+      const address = url.startsWith("https:") ? `${url}?ca=FILE&cert=FILE&key=FILE` : url;
+      const message = `this server has no etcd database to save: run engenho snapshot ${shellQuote(address)} backup.cbor`;
       throw new RpcError("Unimplemented", message);
     });
     this.#onRead(memberListMethod, () => ({
