@@ -30,6 +30,7 @@ export function createMyBackendDriver(system: MyBackendSystem): Driver {
      * Returns all entries in any order, as an iterable or an async iterable. Called when the
      * backend opens. List entries that cannot be read in `damaged`, and the rest of the store still
      * works. Cast a stored revision with `as Revision`; an entry without one gets a new one.
+     * On a server, set a timeout in your client. The SDK has none for this call.
      */
     load: async () => ({ entries: [...system.values()], damaged: [] }),
 
