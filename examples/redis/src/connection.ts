@@ -13,6 +13,8 @@ export async function connect(server: Server): Promise<Redis> {
     maxRetriesPerRequest: 0,
     autoResendUnfulfilledCommands: false,
     disconnectTimeout: 0,
+    // The SDK limits neither writes nor the first load. This limit counts only silence.
+    socketTimeout: 30_000,
   });
   // connect() only rejects with "Connection is closed". The cause comes as an event.
   let cause: unknown;
