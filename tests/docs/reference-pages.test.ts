@@ -6,6 +6,7 @@ import { globSync } from "node:fs";
 import { appendFile, mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { inflateSync } from "node:zlib";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { copyRepository, installCopy } from "../../tools/workspace/copy-repository.ts";
 import { type CommandResult, runCommand } from "../run-command.ts";
@@ -54,6 +55,13 @@ test("every import path and every text has a page", async () => {
     const [, title = ""] = /^# (.+)/.exec(await readFile(join(copy, path), "utf8")) ?? [];
     expect(texts.map(letters)).toContain(`documents${letters(title)}html`);
   }
+});
+
+test("the search finds words in the manual's text", async () => {
+  const script = await readFile(join(copy, "reports/docs/assets/search.js"), "utf8");
+  const [, compressed = ""] = script.split('"');
+  const { index } = JSON.parse(inflateSync(Buffer.from(compressed, "base64")).toString());
+  expect(new Map(index.invertedIndex).has("kubeadm")).toBe(true);
 });
 
 test("internal names are left out", () => {

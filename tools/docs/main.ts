@@ -35,6 +35,7 @@ const app = await Application.bootstrap({
   basePath: repository,
   readme: isWholeRepository ? join(repository, "README.md") : "none",
   projectDocuments: isWholeRepository ? documents(repository) : [],
+  searchInDocuments: true,
   alwaysCreateEntryPointModule: true,
   excludeExternals: true,
   // `tsc -b` already checks the types, and is several times faster.
