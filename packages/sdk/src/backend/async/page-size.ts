@@ -14,7 +14,10 @@ const maxGrowth = 4;
 /** A page of a log can take three replies. At this latency, the stream's 5 s hardly allow that. */
 const busyMs = 1_000;
 
-/** For this long after a page has timed out, a high latency may belong to a slow link. */
+/**
+ * For this long after a page has timed out, a high latency may belong to a slow link, so pages
+ * start small. If the server was only busy, catching up can then take up to three times as long.
+ */
 const cautionMs = 300_000;
 
 /**
