@@ -7,7 +7,7 @@ import { availableParallelism } from "node:os";
 import { relative } from "node:path";
 import { type TestProjectInlineConfiguration, defineConfig } from "vitest/config";
 import { testEnvironment } from "./tools/run/test-environment.mjs";
-import { PackagingFirst } from "./tools/tests/packaging-first.ts";
+import { LongFilesFirst } from "./tools/tests/long-files-first.ts";
 import { patchFiles } from "./tools/tests/patch-files.ts";
 import { QuickSummary } from "./tools/tests/quick-summary.ts";
 import { slowFiles } from "./tools/tests/slow-files.ts";
@@ -185,7 +185,7 @@ export default defineConfig({
     projects: [...projects],
     // More workers than cores, because many tests wait for disks, servers and timers.
     maxWorkers: Math.max(4, availableParallelism() - 1),
-    sequence: { sequencer: PackagingFirst },
+    sequence: { sequencer: LongFilesFirst },
     reporters: isQuick ? ["minimal", new QuickSummary()] : ["default", "json", new TestTimes()],
     coverage: {
       provider: "custom",

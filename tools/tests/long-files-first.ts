@@ -1,17 +1,19 @@
 /**
- * Runs `tests/packaging` first. In alphabetical order it would come last, and its slowest file
+ * Runs some projects first. In alphabetical order they would come last, and their slowest files
  * would leave the other core idle.
  */
 
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 
+const first = new Set(["tests/interop", "tests/packaging", "tests/programs"]);
+
 /**
  * Otherwise vitest's order, which keeps a project's files together so that they can share a
  * process.
  */
-export class PackagingFirst extends BaseSequencer {
+export class LongFilesFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const rank = ({ project }: TestSpecification) => (project.name === "tests/packaging" ? 0 : 1);
+    const rank = ({ project }: TestSpecification) => (first.has(project.name) ? 0 : 1);
     return (await super.sort(files)).toSorted((a, b) => rank(a) - rank(b));
   }
 }
