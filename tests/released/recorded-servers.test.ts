@@ -18,6 +18,19 @@ const postgresServer = await serverForTests(postgres);
 const tables = mysqlServer && (await startMysql(mysqlServer));
 afterAll(() => tables?.close());
 
+const cluster = postgresServer && (await startPostgres(postgresServer));
+afterAll(() => cluster?.close());
+
+/** Loads a dump into a new PostgreSQL database, and returns its address. */
+async function loadDump(dump: string): Promise<string> {
+  assert(cluster);
+  await cluster.sql("DROP DATABASE IF EXISTS shop WITH (FORCE)");
+  await cluster.sql("CREATE DATABASE shop");
+  const address = new URL("shop", cluster.address).href;
+  execFileSync(cluster.psql, ["-qX", "-v", "ON_ERROR_STOP=1", address], { input: dump });
+  return address;
+}
+
 describe.for(standardRecordings(repository))("the release $name", ({ directory }) => {
   test.skipIf(!mysqlServer)("its SQL tables open with its template and today's", async () => {
     const { dump, snapshot } = readData(directory, "sql");
@@ -33,11 +46,7 @@ describe.for(standardRecordings(repository))("the release $name", ({ directory }
 
   test.skipIf(!postgresServer)("the etcd face serves its PostgreSQL store", async () => {
     const { dump, keys, snapshot } = readData(directory, "postgres");
-    assert(postgresServer);
-    await using database = await startPostgres(postgresServer);
-    const args = ["-qX", "-v", "ON_ERROR_STOP=1", database.address];
-    execFileSync(database.psql, args, { input: dump });
-    await using store = await openStore(database.address, { create: false });
+    await using store = await openStore(await loadDump(dump), { create: false });
     await expectSnapshot(store, Buffer.from(snapshot, "base64"));
     await using face = await createEtcdFace(store);
     using client = new Client(face.url);
@@ -57,12 +66,9 @@ test.skipIf(!postgresServer).for(withPostgresTemplate)(
   "the PostgreSQL template of the release $name shares its tables with today's",
   async ({ directory }) => {
     const { dump, snapshot } = readData(directory, "postgres-template");
-    assert(postgresServer);
-    await using database = await startPostgres(postgresServer);
-    const args = ["-qX", "-v", "ON_ERROR_STOP=1", database.address];
-    execFileSync(database.psql, args, { input: dump });
+    const address = await loadDump(dump);
     const open = (template: string) =>
-      openStore(database.address.replace(/^\w+/, "my-backend"), {
+      openStore(address.replace(/^\w+/, "my-backend"), {
         backends: [`my-backend=${template}/plugin.ts`],
         create: false,
       });

@@ -3,6 +3,7 @@
 import { execFileSync, spawnSync } from "node:child_process";
 import { chmod, readFile, rm, symlink, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
+import { binFlags } from "@engenho/testbed";
 import { expect, onTestFinished, test } from "vitest";
 import { openStore } from "../src/index.ts";
 import {
@@ -21,7 +22,7 @@ import {
 const user = process.getuid?.() === 0 ? { uid: 65_534, gid: 65_534 } : {};
 
 function asReader(...args: readonly string[]): Result {
-  const command = ["--conditions=@engenho/source", bin, ...args];
+  const command = [...binFlags, bin, ...args];
   const { status, stdout, stderr } = spawnSync(process.execPath, command, {
     ...user,
     cwd: "/",
