@@ -159,6 +159,9 @@ for (const { name: release, directory } of standardRecordings(repository))
   for (const template of readdirSync(join(directory, "programs")))
     templates.set(contentOf(join(directory, "programs", template)), { release, template });
 
+/** Reaches each call of a driver. The rest of a smoke run would repeat the newest template's. */
+const ofOlderTemplates = partWith("CORE-08[02]", "WATCH-003", "SNAP-014", "EXT-001");
+
 test.for([...templates.values()])(
   "the template $template of the release $release is conformant",
   { timeout },
@@ -174,8 +177,9 @@ test.for([...templates.values()])(
     const address = url?.replace(/^\w+/, "my-backend") ?? `my-backend:./${release}-${template}`;
     const program = "node_modules/@engenho/conformance/dist/cli/bin.js";
     const backend = `my-backend=./${release}/programs/${template}/plugin.ts`;
-    const size = process.env["SOAK"] === "true" ? "--quick" : "--smoke";
-    await expectToRun("node", [program, address, "--backend", backend, size]);
+    const isSmoke = release === releaseNames.at(-1) && process.env["SOAK"] !== "true";
+    const size = isSmoke ? ["--smoke"] : ["--quick", ...ofOlderTemplates];
+    await expectToRun("node", [program, address, "--backend", backend, ...size]);
   },
 );
 
