@@ -79,21 +79,25 @@ test.skipIf(!canRun)("it takes addresses, and names a plugin that drops a resour
   const interop = (...args: string[]) =>
     runCommand(process.execPath, [conformanceBin, "interop", ...args], directory, env);
 
-  const shipped = await interop(
-    "dir:./data",
-    `etcd://${new URL(cluster.endpoints[0] ?? "").host}/shop`,
-    database.address,
-    `nomad://${new URL(scheduler.address).host}`,
-    "kube:tests",
-  );
-  expect(shipped.code, shipped.output).toBe(0);
-  expect(shipped.output).toMatch(/^1 +dir:\.\/data( +identical){5}$/m);
-  expect(shipped.output).toContain(`3  ${database.address} `);
-  expect(shipped.output.split("\n").length).toBeLessThan(25);
-  expect(shipped.output).toMatch(/of at least 2\d resources each/);
-  expect(shipped.output.match(/validates the contents/g)).toHaveLength(1);
+  async function expectIdentical(addresses: readonly string[]): Promise<string> {
+    const { code, output } = await interop("dir:./data", ...addresses);
+    expect(code, output).toBe(0);
+    const columns = addresses.length + 1;
+    expect(output).toMatch(new RegExp(`^1 +dir:\\./data( +identical){${columns}}$`, "m"));
+    expect(output.split("\n").length).toBeLessThan(20 + columns);
+    return output;
+  }
 
-  const apart = await interop(`nomad://${new URL(scheduler.address).host}`, "kube:tests");
+  const databases = [`etcd://${new URL(cluster.endpoints[0] ?? "").host}/shop`, database.address];
+  const schedulers = [`nomad://${new URL(scheduler.address).host}`, "kube:tests"];
+  expect(await expectIdentical(databases)).toContain(`3  ${database.address} `);
+  // The next test has the pairs between the two groups, so only the soak repeats them here.
+  const isSoak = process.env["SOAK"] === "true";
+  const output = await expectIdentical(isSoak ? [...databases, ...schedulers] : schedulers);
+  expect(output).toMatch(/of at least 2\d resources each/);
+  expect(output.match(/validates the contents/g)).toHaveLength(1);
+
+  const apart = await interop(...schedulers);
   expect(apart.code, apart.output).toBe(2);
   expect(apart.output).toContain("No snapshot can move");
 
