@@ -3,7 +3,7 @@
 import { existsSync, mkdirSync, readdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { delimiter, dirname, join } from "node:path";
 import { PluginRegistry } from "@engenho/sdk/plugins";
-import { engenhoBin } from "@engenho/testbed";
+import { engenhoBin, suiteShare } from "@engenho/testbed";
 import { expect, test } from "vitest";
 import { realKubectl, serve } from "../packaging/serve.ts";
 import { runCommand } from "../run-command.ts";
@@ -77,7 +77,7 @@ test("a program joins interop and the test of a mix, on scratch stores that are 
 
   const passed = { code: 0, output: expect.stringContaining("as root") };
   expect(await suite("interop", "py:./data", "dir:./rest")).toMatchObject(passed);
-  expect(await suite("mix.yaml", "--smoke")).toMatchObject(passed);
+  expect(await suite("mix.yaml", "--smoke", ...suiteShare())).toMatchObject(passed);
   expect(readdirSync(directory, { recursive: true })).toEqual(["data", "mix.yaml"]);
   expect(readdirSync(TMPDIR).filter((name) => name.startsWith("engenho"))).toEqual([]);
   const refused = { code: 1, output: expect.stringContaining("use --exec") };

@@ -89,7 +89,8 @@ describe.skipIf(running === undefined)("on a real server", { timeout: 0 }, () =>
     vi.stubEnv("REDIS_RESTART", `"${process.execPath}" -e "fetch('${url}')"`);
     const { default: subject } = await import("../conformance.ts");
     const ids = ["CORE-122", "DUR-001", "EXT-017"];
-    const { subjects } = await runSuite([subject], requirements, { ids });
+    const quick = process.env["SOAK"] !== "true";
+    const { subjects } = await runSuite([subject], requirements, { ids, quick });
     expect(subjects[0]?.requirements).toMatchObject(ids.map(() => ({ status: "passed" })));
   });
 });
