@@ -51,13 +51,14 @@ describe("the lock", () => {
     expect((await failureOf(open(join(directory, "link")))).code).toBe("locked");
   });
 
-  test("of two processes racing for a root, 200 times, exactly one wins", slow, async () => {
+  test("of two processes racing for a root, exactly one wins", slow, async () => {
     const directory = makeDirectory();
     const children = [startChild("race", directory), startChild("race", directory)];
     const hear = (): Promise<unknown[]> => Promise.all(children.map((child) => child.nextLine()));
     expect(await hear()).toEqual(["ready", "ready"]);
     const wins: unknown[] = [];
-    for (let round = 0; round < 200; round++) {
+    const rounds = process.env["SOAK"] === "true" ? 200 : 50;
+    for (let round = 0; round < rounds; round++) {
       const name = round % 2 === 0 ? `new-${round}` : "old";
       for (const child of children) child.say(name);
       const said = await hear();
@@ -66,7 +67,7 @@ describe("the lock", () => {
       for (const child of children) child.say("close");
       expect(await hear()).toEqual(["closed", "closed"]);
     }
-    expect(wins).toHaveLength(200);
+    expect(wins).toHaveLength(rounds);
   });
 
   test.each(["moved away", "removed"])(

@@ -20,7 +20,7 @@ const lockOfWeb = `var/engenho/locks/${createHash("sha256").update("web").digest
 const isRegistration = (call: string): boolean => call.startsWith("POST /v1/jobs?");
 
 describe.skipIf(server === undefined)("locks", () => {
-  test("200 races of two handles with one ifRevision have one winner each", async () => {
+  test("races of two handles with one ifRevision have one winner each", async () => {
     const box = await sandbox();
     const handles = [await box.open(), await box.open()] as const;
     const race = async (ID: string, round: number, ifRevision: Revision | "absent") => {
@@ -35,8 +35,9 @@ describe.skipIf(server === undefined)("locks", () => {
       expect(losers).toMatchObject([{ code: "conflict", outcome: "none" }]);
       return winners[0]?.revision ?? "absent";
     };
-    // 50 creations and 150 replacements.
-    for (let job = 0; job < 50; job++) {
+    // Each job is created once, and replaced three times.
+    const jobs = process.env["SOAK"] === "true" ? 50 : 10;
+    for (let job = 0; job < jobs; job++) {
       let revision: Revision | "absent" = "absent";
       for (let round = 0; round < 4; round++) revision = await race(`job${job}`, round, revision);
     }

@@ -98,7 +98,12 @@ describe.skipIf(program === undefined)("Kubernetes' storage tests", () => {
     expect(names).toHaveLength(54);
   });
 
-  const cases = Object.keys(stores).flatMap((store) => names.map((name) => ({ name, store })));
+  // This one makes many writes in turn, to test pages that the face serves from its own memory.
+  const isRepeat = ({ name, store }: Case): boolean =>
+    name === "ListPaginationRareObject" && store !== "memory";
+  const cases = Object.keys(stores)
+    .flatMap((store) => names.map((name) => ({ name, store })))
+    .filter((one) => process.env["SOAK"] === "true" || !isRepeat(one));
   const limit = { timeout: 330_000 };
 
   // These two fail if they take more than a few seconds, so they do not share the cores with the
