@@ -1,4 +1,4 @@
-/** Cases that the conformance suite cannot trigger: a full disk, and JSON at its limits. */
+/** Cases that cannot fail the conformance suite: error codes, `skipDamaged`, and JSON's limits. */
 
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -63,6 +63,18 @@ describe("SQLite errors", () => {
     const error = Object.assign(new Error("from SQLite"), { errcode });
     expect(sqliteFailure(error)).toMatchObject({ code, cause: error });
   });
+});
+
+test("a watch with skipDamaged delivers the readable rows", async () => {
+  const { store, db } = await open();
+  for (const name of ["bad", "good"]) await store.apply("json", manifest(name));
+  db.exec("UPDATE resources SET envelope = x'00' WHERE name = 'bad'");
+  const path = String(db.location());
+  await store.close();
+  await using reopened = await openPlainBackend(path);
+  await using watch = await reopened.watch("ConfigMap", undefined, "json", { skipDamaged: true });
+  const { value } = await watch[Symbol.asyncIterator]().next();
+  expect(value).toMatchObject({ type: "added", resource: { ref: { name: "good" } } });
 });
 
 describe("JSON is accepted and rejected as by the in-memory backend", () => {
