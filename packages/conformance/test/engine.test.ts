@@ -2,6 +2,7 @@ import { existsSync } from "node:fs";
 import { mkdtemp, readdir, realpath, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
+import { BackendError } from "@engenho/sdk";
 import * as fc from "fast-check";
 import { beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { deriveSeed } from "../src/run/derive-seed.ts";
@@ -277,6 +278,28 @@ describe("what cannot run", () => {
       "open rejects",
       { open: () => Promise.reject(new Error("no disk")) },
       "fake: open() failed: no disk",
+    ],
+    [
+      "open has a TypeError",
+      { open: () => Promise.reject(new TypeError("x is not a function")) },
+      expect.stringMatching(/failed: x is not a function \(at \S*engine.test.ts:\d+/),
+    ],
+    [
+      "open has given a TypeError a code",
+      {
+        open: () =>
+          Promise.reject(
+            new BackendError("unavailable", "bad URL", { cause: new TypeError("bad URL") }),
+          ),
+      },
+      "fake: open() failed: [unavailable] bad URL",
+    ],
+    [
+      "open cannot fetch",
+      {
+        open: () => Promise.reject(new TypeError("fetch failed", { cause: new Error("refused") })),
+      },
+      "fake: open() failed: fetch failed (caused by: refused)",
     ],
     [
       "open yields no backend",

@@ -40,6 +40,7 @@ test("it blames the subject only while one of its calls is running", async () =>
   const args = ["test/fixtures/blocks-later.ts", "--timeout", "0.3"];
   const { stderr } = await runCommand(args, { TMPDIR: directory, XDG_CACHE_HOME: directory });
   expect(stderr).toMatch(/^conformance: the event loop was blocked for 3 s while no call of the/);
+  expect(stderr).toContain("by a watch, a hook, a timer or the suite");
 });
 
 test("DUR-027 does not wake it for a store with many similar files", async () => {

@@ -415,7 +415,7 @@ export const watchLiveRequirements: readonly Requirement[] = [
     title:
       "A reader that is faster than the writers receives the whole initial state and its bookmark without a `reset`, even if more than `bufferLimit` changes are made meanwhile.",
     why: "Each reset starts the state again, so on a large and busy store the reader would never see the last resources.",
-    fix: "Compare `bufferLimit` with a counter, not with the queue's length. Add one for each change. Subtract one, down to zero, for each event that is read, including those of the initial state.",
+    fix: "With `createBackend`, upgrade `@engenho/sdk`. In a `watch` of your own, compare `bufferLimit` with a counter, not with the queue's length. Add one for each change. Subtract one, down to zero, for each event that is read, including those of the initial state.",
     reliesOn: ["WATCH-021", "WATCH-020"],
     check: scenario(readFasterThanWriter()),
   }),

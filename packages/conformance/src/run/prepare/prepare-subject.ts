@@ -13,10 +13,11 @@ import { CannotRunError } from "../../subject/cannot-run-error.ts";
 import { capabilitiesFault } from "./capabilities-fault.ts";
 import type { CheckSettings } from "../../stores/check-settings.ts";
 import { formatDuration, settleUnlessIdle, timedOut } from "../../stores/timing/deadline.ts";
-import { errorLine, safeCause } from "../../subject/error-line.ts";
+import { causeChain, errorLine, safeCause } from "../../subject/error-line.ts";
 import { manifestFault } from "./manifest-fault.ts";
 import { OpenStores } from "../../stores/open-stores.ts";
 import { CallLog } from "../../stores/timing/call-log.ts";
+import { placeOf } from "../explain/author-errors.ts";
 import { prove } from "../explain/explain.ts";
 import { findHang } from "../explain/hangs.ts";
 import type { Subject } from "../../subject/subject.ts";
@@ -103,10 +104,18 @@ function whyNotOpen(error: unknown, calls: CallLog): string {
   const message = errorLine(error);
   const record = calls.history.position.store?.driverCalls;
   const found = record && prove({ message, error }, record, defaultCapabilities)?.found;
-  if (found === undefined) return message;
+  if (found === undefined) return message + placeOfMistake(error);
   // A BackendError is deliberate, and says what to do.
   if (BackendError.is(found.call.thrown?.error) && found.call.method === "load") return message;
   return found.call.thrown === undefined ? `${found.summary}; ${message}` : found.summary;
+}
+
+/** A TypeError is a mistake in the code, unless the author has given it an error code. */
+function placeOfMistake(error: unknown): string {
+  if (BackendError.is(error) && error.code !== "internal") return "";
+  // Only the root counts, because `fetch` wraps every network error in a TypeError.
+  const place = causeChain(error).at(-1) instanceof TypeError ? placeOf(error) : undefined;
+  return place === undefined ? "" : ` (at ${place})`;
 }
 
 /** Removes a `cutPower` hook that only simulates a crash. */
