@@ -1,7 +1,8 @@
 /** Mutants with wrong or incomplete errors. */
 
+import { isUtf8 } from "node:buffer";
 import { BackendError, encodeEnvelope } from "@engenho/sdk";
-import { inMemory } from "../subjects/bug.ts";
+import { type Bug, inMemory } from "../subjects/bug.ts";
 import type { Mutant } from "../mutant.ts";
 import { onRejection } from "../subjects/on-rejection.ts";
 
@@ -24,6 +25,59 @@ export const errorMutants: readonly Mutant[] = [
         },
       ),
     ),
+  },
+  {
+    id: "json-decoded-leniently",
+    title: "replaces the bytes of a JSON manifest that are not UTF-8",
+    breaks: ["CORE-049"],
+    says: /bytes that are not UTF-8 as json/,
+    make: inMemory(
+      onRejection(
+        "apply",
+        "invalid_manifest",
+        async ({ error, inner, reached, args: [format, body] }) => {
+          if (format !== "json" || isUtf8(body)) throw error;
+          reached();
+          return inner.apply(format, new TextEncoder().encode(new TextDecoder().decode(body)));
+        },
+      ),
+    ),
+  },
+  {
+    id: "json-metadata-unchecked",
+    title: "throws a TypeError for a JSON manifest without metadata",
+    breaks: ["CORE-049"],
+    says: /no metadata as json/,
+    make: inMemory(tripsOver("json", '"kind":"ConfigMap"}')),
+  },
+  {
+    id: "json-namespace-unchecked",
+    title: "throws a TypeError for a JSON manifest whose namespace is not a string",
+    breaks: ["CORE-049"],
+    says: /a list as its namespace as json/,
+    make: inMemory(tripsOver("json", '"namespace":[')),
+  },
+  {
+    id: "envelope-kind-unchecked",
+    title: "throws a TypeError for an envelope whose kind is not text",
+    breaks: ["CORE-068"],
+    says: /a number as its kind/,
+    make: inMemory(tripsOver("native", "kind\u0001")),
+  },
+  {
+    id: "buffer-limit-rounded",
+    title: "accepts a bufferLimit that is not an integer",
+    breaks: ["CORE-090"],
+    says: /1.5 as bufferLimit/,
+    make: inMemory((inner, reached) => ({
+      watch: (kind, namespace, format, options) => {
+        const limit = options?.bufferLimit;
+        if (typeof limit !== "number" || Number.isInteger(limit))
+          return inner.watch(kind, namespace, format, options);
+        reached();
+        return inner.watch(kind, namespace, format, { ...options, bufferLimit: Math.ceil(limit) });
+      },
+    })),
   },
   {
     id: "errors-thrown-synchronously",
@@ -135,3 +189,16 @@ export const errorMutants: readonly Mutant[] = [
     ),
   },
 ];
+
+/** Fails as a parser without a type check does, for an invalid body that contains this text. */
+function tripsOver(laxFormat: string, text: string): Bug {
+  return onRejection(
+    "apply",
+    "invalid_manifest",
+    async ({ error, reached, args: [format, body] }) => {
+      if (format !== laxFormat || !Buffer.from(body).includes(text)) throw error;
+      reached();
+      throw new TypeError("the value has no such property");
+    },
+  );
+}

@@ -92,6 +92,13 @@ export const fileMutants: readonly Mutant[] = [
     make: logFile("keeps-failed-append"),
   },
   {
+    id: "file-ignores-failed-restore",
+    title: "resolves a restore that a full disk has refused",
+    breaks: ["DUR-028"],
+    says: /a restore resolved .* as on a full disk: after a reopen, the store lacks/,
+    make: logFile("ignores-failed-restore"),
+  },
+  {
     id: "file-stays-full",
     title: "refuses every write after the disk was full once, and calls itself healthy",
     breaks: ["DUR-029"],

@@ -69,6 +69,19 @@ export const restoreMutants: readonly Mutant[] = [
     make: inMemory(changingEnvelopes(encodeEnvelope)),
   },
   {
+    id: "restore-needs-definite-length",
+    title: "rejects a snapshot whose array has an indefinite length",
+    breaks: ["SNAP-007"],
+    says: /restore of a snapshot encoded with .*indefinite/,
+    make: inMemory((inner, reached) => ({
+      restore: async (bytes, options) => {
+        if (bytes[0] !== 0x9f) return inner.restore(bytes, options);
+        reached();
+        return inner.restore(bytes.subarray(0, 1), options);
+      },
+    })),
+  },
+  {
     id: "restore-takes-torn-bytes",
     title: "treats an invalid snapshot as an empty one",
     breaks: ["SNAP-008", "CORE-091", "SNAP-009", "SNAP-010", "SNAP-023"],

@@ -11,6 +11,7 @@ import {
   type ResourceRef,
   type Revision,
   type StoreBackend,
+  wrapBackend,
 } from "@engenho/sdk";
 import type { Reached } from "../mutant.ts";
 
@@ -25,6 +26,7 @@ export type LogBug =
   | "keeps-failed-append"
   | "stays-full"
   | "ignores-short-copy"
+  | "ignores-failed-restore"
   | "ignores-parse-error"
   | "ignores-read-error";
 
@@ -127,9 +129,16 @@ export async function openLog(directory: string, bug: LogBug): Promise<StoreBack
       fs.rmSync(openMark, { force: true });
     },
   };
-  return await createBackend(driver, {
+  const backend = await createBackend(driver, {
     name: "log-file",
     capabilities: { durability: "process", sharing: "exclusive" },
+  });
+  if (bug !== "ignores-failed-restore") return backend;
+  return wrapBackend(backend, {
+    restore: (snapshot, options) =>
+      backend.restore(snapshot, options).catch((error: unknown) => {
+        if (appendError === undefined) throw error;
+      }),
   });
 }
 

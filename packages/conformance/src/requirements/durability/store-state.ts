@@ -90,7 +90,8 @@ function manifestOf(backend: StoreBackend, name: string, value = "0"): Manifest 
   return fixturesOf(backend).manifest({ name, value });
 }
 
-function snapshotOf(backend: StoreBackend, state: State): Uint8Array {
+/** The snapshot of a store in this state. */
+export function snapshotOf(backend: StoreBackend, state: State): Uint8Array {
   const manifests = [...state].map(([name, value]) => manifestOf(backend, name, value));
   return encodeSnapshot(manifests.map(snapshotEntry));
 }

@@ -6,8 +6,10 @@ import type { ScriptCall } from "../kill/script.ts";
 import { isSkip } from "../skip-signal.ts";
 import { resultTimeoutMs } from "../timing/result-timeout.ts";
 
+export type WaveCall = ScriptCall | { readonly verb: "restore"; readonly snapshot: Uint8Array };
+
 /** Groups of concurrent calls, in order. */
-export type Waves = readonly (readonly ScriptCall[])[];
+export type Waves = readonly (readonly WaveCall[])[];
 
 export interface WavesJob {
   /** Without `withRoom`, the child makes all of these, closes the store, and opens it once more. */

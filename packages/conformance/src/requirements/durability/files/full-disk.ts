@@ -2,16 +2,22 @@
 
 import { fail } from "../../../checks/assertions.ts";
 import { leastBodyBytes } from "../../../checks/fixtures/fixtures.ts";
+import { restores } from "../../../checks/fixtures/snapshot-capabilities.ts";
 import { assertStillWorks } from "../../../checks/still-works.ts";
 import { isWaived } from "../../../checks/waived-rules.ts";
 import { isQuick } from "../../../stores/check-settings.ts";
 import type { Context } from "../../../stores/context.ts";
-import { type Room, type WavesResult, writeUnderLimit } from "../../../stores/files/write-waves.ts";
+import {
+  type Room,
+  type WavesJob,
+  type WavesResult,
+  writeUnderLimit,
+} from "../../../stores/files/write-waves.ts";
 import type { ScriptCall } from "../../../stores/kill/script.ts";
 import { formatDuration } from "../../../stores/timing/deadline.ts";
 import { recoveryTimeoutMs } from "../../../stores/timing/result-timeout.ts";
 import { callOf, type OwnWrite } from "../killed.ts";
-import { afterWrite, type State } from "../store-state.ts";
+import { afterWrite, snapshotOf, type State } from "../store-state.ts";
 import {
   type FilledStore,
   fillStore,
@@ -57,12 +63,36 @@ export async function fullDiskLosesNothing(context: Context): Promise<void> {
   const hasLargeFile = largestFile(filled) > 2 * longValue(context, 0).length;
   if ((reached.length === 0 || hasLargeFile) && (await reachesLimit(tight))) reached.push(tight);
   if (reached[0] === undefined) context.notApplicable(noLimitReached);
+  await checkWritesWithRoom(context, filled, reached[0]);
+  // This comes last, because it may leave half a restore behind.
+  if (restores(context.capabilities)) await checkRestore(context, filled, reached[0]);
+}
 
+async function checkWritesWithRoom(
+  context: Context,
+  filled: FilledStore,
+  limit: number,
+): Promise<void> {
   const untested = "a disk that gets room again was not tested";
   const waived = killRules.find((id) => isWaived(id));
   if (waived !== undefined) return context.note(`${untested}: that needs a kill, like ${waived}`);
-  const result = await checkPlan(context, filled, planWithRoom(context, reached[0]));
+  const result = await checkPlan(context, filled, planWithRoom(context, limit));
   if (result?.room?.isLifted !== true) context.note(`${untested}: ${whyNoRoom(result?.room)}`);
+}
+
+/** Judges only a restore that resolves. Any other may have ended halfway. */
+async function checkRestore(context: Context, filled: FilledStore, limit: number): Promise<void> {
+  const { store, state } = filled;
+  // These writes did not fit one by one.
+  const restored = wavesOf(context, limit).flat().reduce<State>(afterWrite, state);
+  const snapshot = snapshotOf(store.backend, restored);
+  const job: WavesJob = { waves: [[{ verb: "restore", snapshot }]], patienceMs: 0 };
+  const result = await runJob(filled, job, limit);
+  if (result?.acknowledged.has(0) !== true) return;
+
+  const when = `a restore resolved while no file could grow beyond ${limit} bytes, as on a full disk`;
+  const loss = lossIn(await stateAfterChild(context, store, when), restored);
+  if (loss !== undefined) fail(`${when}: after a reopen, ${loss}`);
 }
 
 export async function writesResumeWithRoom(context: Context): Promise<void> {
@@ -101,13 +131,22 @@ function planWithRoom(context: Context, limit: number): Plan {
 }
 
 async function runPlan(
-  { store, image }: FilledStore,
+  filled: FilledStore,
   { limit, waves, withRoom }: Plan,
   patienceMs: number,
 ): Promise<WavesResult | undefined> {
   const callsOf = (writes: readonly OwnWrite[]): ScriptCall[] =>
-    writes.map((write) => callOf(store.backend, write));
+    writes.map((write) => callOf(filled.store.backend, write));
   const job = { waves: waves.map(callsOf), withRoom: withRoom && callsOf(withRoom), patienceMs };
+  return await runJob(filled, job, limit);
+}
+
+/** Each job starts from its own copy of the filled store's files. */
+async function runJob(
+  { store, image }: FilledStore,
+  job: WavesJob,
+  limit: number,
+): Promise<WavesResult | undefined> {
   await store.replaceFiles(image, "as before the child process");
   // This keeps the calls that filled the store out of the trace of a failure.
   await store.lendToChildren();

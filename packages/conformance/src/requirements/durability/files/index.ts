@@ -43,11 +43,11 @@ export const fileRequirements: readonly Requirement[] = [
   durabilityMust({
     id: "DUR-028",
     title:
-      "After the disk has refused writes or cut them short, a store opens with every acknowledged write, including those made once there was room again. A write that failed has happened completely or not at all.",
+      "After the disk has refused writes or cut them short, a store opens with every acknowledged write, including those made once there was room again. An apply or delete that failed has happened completely or not at all. A restore that resolved is complete.",
     why: "Disks and quotas fill up. A store that takes a short write for a whole one replaces good data with half a file.",
-    fix: "Let every error of a write reach the caller. `write` may take fewer bytes than it was given, so use `writeFile`, or `replaceFile` from `@engenho/sdk/files`. Rename a file into place only when it is complete, and cut a failed append off again. If you cannot, as with LevelDB, throw `StoreFailedError` after a failed write, so that no write lands behind it.",
+    fix: "Let every error of a write or a restore reach the caller. `write` may take fewer bytes than it was given, so use `writeFile`, or `replaceFile` from `@engenho/sdk/files`. Rename a file into place only when it is complete, and cut a failed append off again. If you cannot, as with LevelDB, throw `StoreFailedError` after a failed write, so that no write lands behind it.",
     cost: "slow",
-    reliesOn: ["CORE-100", "DUR-001", "DUR-026"],
+    reliesOn: ["CORE-100", "SNAP-014", "DUR-001", "DUR-026"],
     appliesTo: mayHaveFiles,
     check: withOwnStores(fullDiskLosesNothing),
   }),
