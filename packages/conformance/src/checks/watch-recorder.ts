@@ -23,6 +23,8 @@ export interface InitialState {
   readonly added: readonly ChangeEvent[];
   /** The cursor of the bookmark that ends it. */
   readonly cursor: Cursor;
+  /** The position of that bookmark. */
+  readonly position: string | undefined;
 }
 
 /** Pulls events on demand, and records them in the history of calls. */
@@ -93,7 +95,8 @@ export class WatchRecorder {
     const added: ChangeEvent[] = [];
     for (;;) {
       const event = await this.next(`${what}: initial state`);
-      if (event.type === "bookmark") return { added, cursor: event.cursor };
+      if (event.type === "bookmark")
+        return { added, cursor: event.cursor, position: event.position };
       if (event.type !== "added")
         return fail(`${what}: the initial state contains a "${event.type}" event`);
       added.push(event);

@@ -8,6 +8,7 @@ import {
   assertRejects,
   assertResolves,
   rejection,
+  warn,
 } from "../../checks/assertions.ts";
 import { applyNamed } from "../../checks/fixtures/apply-manifests.ts";
 import { fixturesOf, type Manifest } from "../../checks/fixtures/fixtures.ts";
@@ -24,7 +25,6 @@ import { assertVerbsReject, isRead, verbCalls } from "../../checks/verb-calls.ts
 import type { Instance } from "../../stores/check-context.ts";
 import { isQuick } from "../../stores/check-settings.ts";
 import type { Context } from "../../stores/context.ts";
-import { currentScope } from "../../stores/leaks/requirement-scope.ts";
 import { withResultTimeout } from "../../stores/timing/result-timeout.ts";
 import { coreMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
@@ -180,8 +180,7 @@ async function warnOfLeftOutFields(backend: StoreBackend): Promise<void> {
   } catch {
     // These calls have requirements of their own.
   }
-  if (warnings.size > 0)
-    currentScope()?.history?.judgements.notes.set("diagnostics", [...warnings].join("; "));
+  if (warnings.size > 0) warn("diagnostics", [...warnings].join("; "));
 }
 
 async function closeWaitsForWrites(context: Context): Promise<void> {

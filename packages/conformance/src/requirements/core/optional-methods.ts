@@ -1,6 +1,6 @@
 /** CORE-084 to CORE-089, and CORE-124: the optional methods of a backend. */
 
-import { BackendError, type StoreBackend } from "@engenho/sdk";
+import { type ApiResource, BackendError, type LiveState, type StoreBackend } from "@engenho/sdk";
 import {
   assert,
   assertReference,
@@ -9,6 +9,7 @@ import {
   fail,
   rejection,
   show,
+  warn,
 } from "../../checks/assertions.ts";
 import { applyNamed } from "../../checks/fixtures/apply-manifests.ts";
 import { fixturesOf } from "../../checks/fixtures/fixtures.ts";
@@ -144,9 +145,34 @@ async function liveFollowsStore(context: Context): Promise<void> {
   if (!BackendError.is((await rejection(reading))?.value, "unsupported")) {
     const what = "live of a stored resource";
     assertReference((await assertResolves(reading, what)).ref, ref, what);
+    await warnOfIncompleteState(await reading, live(ref, { statusOnly: true }));
   }
   await backend.close();
   await assertRejects(live(ref), "closed", "live after close");
+}
+
+/** The state may change between the two calls, so no values are compared. */
+async function warnOfIncompleteState(
+  { ready, object }: LiveState,
+  polling: Promise<LiveState>,
+): Promise<void> {
+  const polled = (await rejection(polling)) ? object : (await polling).object;
+  if (
+    (ready !== null && typeof ready !== "boolean") ||
+    typeof object !== "object" ||
+    object === null
+  )
+    return warn(
+      "live",
+      "`live` returned no `ready` or no `object`, so `engenho serve` cannot show the state: return true, false or null, and the system's object",
+    );
+  if (
+    ["status", "metadata"].some((key) => object[key] !== undefined && polled?.[key] === undefined)
+  )
+    warn(
+      "statusOnly",
+      "`live` with `statusOnly` leaves out `status` or `metadata`, which `engenho serve` shows: keep both in `object`",
+    );
 }
 
 async function logsFollowStore(context: Context): Promise<void> {
@@ -162,10 +188,8 @@ async function apiResourcesAreUsable(context: Context): Promise<void> {
   const { backend, capabilities } = context;
   const apiResources = methodOf(context, "apiResources");
   const seen = new Set<string>();
-  for (const { referenceKind, plural, versions } of await assertResolves(
-    apiResources(),
-    "apiResources",
-  )) {
+  for (const resource of await assertResolves(apiResources(), "apiResources")) {
+    const { referenceKind, plural, versions } = resource;
     const what = `apiResources returned ${referenceKind}`;
     assert(!seen.has(referenceKind), `${what} twice`);
     seen.add(referenceKind);
@@ -173,7 +197,17 @@ async function apiResourcesAreUsable(context: Context): Promise<void> {
     const isAccepted =
       capabilities.kinds === "any" || domainOf(capabilities.kinds, referenceKind) !== undefined;
     assert(isAccepted, `${what}, which is not in capabilities.kinds`);
+    warnOfIncompleteKind(resource);
   }
   await backend.close();
   await assertRejects(apiResources(), "closed", "apiResources after close");
+}
+
+function warnOfIncompleteKind({ referenceKind, kind, group, namespaced }: ApiResource): void {
+  const namesAgree = referenceKind === kind || referenceKind === `${kind}.${group}`;
+  if (!namesAgree || typeof group !== "string" || typeof namespaced !== "boolean")
+    warn(
+      "apiResources",
+      `\`apiResources\` describes ${referenceKind} wrongly, so a mix and \`engenho serve\` cannot find its objects: return \`namespaced\`, and the \`kind\` and \`group\` of its manifests`,
+    );
 }

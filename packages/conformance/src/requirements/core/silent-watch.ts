@@ -1,9 +1,8 @@
 /** Polling hides an object plugin's `watch` that never yields. The contract allows such a watch. */
 
-import { rejection } from "../../checks/assertions.ts";
+import { rejection, warn } from "../../checks/assertions.ts";
 import { applyNamed } from "../../checks/fixtures/apply-manifests.ts";
 import type { Context } from "../../stores/context.ts";
-import { currentScope } from "../../stores/leaks/requirement-scope.ts";
 import { waitUntil } from "../../stores/timing/deadline.ts";
 import { resultTimeoutMs } from "../../stores/timing/result-timeout.ts";
 import { watchSilenceOf } from "./object-hooks.ts";
@@ -24,7 +23,7 @@ export async function warnOfSilentWatch(
     await rejection(context.openAgain().then((other) => applyNamed(other, "watched")));
   await waitUntil(() => !isSilent(), resultTimeoutMs());
   if (isSilent())
-    currentScope()?.history?.judgements.notes.set(
+    warn(
       "watch",
       "`watch` yielded nothing while objects were created, so events wait for the next poll: check which keys it watches, and that the server sends notifications",
     );

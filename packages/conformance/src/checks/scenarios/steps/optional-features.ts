@@ -3,6 +3,7 @@
 import { referenceKey, type ResourceRef } from "@engenho/sdk";
 import { assert, assertEqual } from "../../assertions.ts";
 import { recordWatch } from "../../watch-recorder.ts";
+import { warnOfWatchPositions, warnOfWrongPast } from "../position-warnings.ts";
 import { runStep, sizedStep, type Step, step } from "../step.ts";
 import { crashAndRecover, reopen } from "./reopening.ts";
 
@@ -95,5 +96,7 @@ export function verifyPositions(): Step {
       await watch?.close();
       await runStep(end, scenario, random);
     }
+    if (scenario.canWatch) await warnOfWatchPositions(scenario, random, ref);
+    await warnOfWrongPast(scenario, random, ref);
   });
 }
