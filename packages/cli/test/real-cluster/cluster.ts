@@ -119,6 +119,7 @@ export async function startCluster() {
   await vi.waitUntil(() => isAlive("serviceaccount default"), eventually);
 
   return {
+    etcdAddress: `${plane.etcd.endpoints[0]?.replace("http", "etcd")}/rest?timeout=60s`,
     others,
     objectOf,
     isAlive,

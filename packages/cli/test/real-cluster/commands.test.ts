@@ -247,6 +247,31 @@ describe.skipIf(started === undefined)("on a real cluster", { timeout: 600_000 }
     }
   });
 
+  test("a shared mix with a namespace in the cluster needs no envelopes", async () => {
+    await others("create -f -", namespace("parted"));
+    const route = `{ namespaces: [parted], store: "${address("parted")}" }`;
+    const parts = `{ routes: [${route}], otherwise: "${started.etcdAddress}" }`;
+    const store = await fileWith(
+      "mix.yaml",
+      `faces: [{ name: a, protocol: kubernetes, store: ${parts} }]`,
+    );
+    // A server that has died holds the lock for Services.
+    const lock = "name: engenho-services, namespace: kube-system";
+    const same = configMap("name: same, namespace: default");
+    await apply(
+      store,
+      same +
+        configMap("name: broken, namespace: parted") +
+        manifest("coordination.k8s.io/v1", "Lease", lock),
+    );
+    const service = manifest("v1", "Service", "name: web", "spec: { ports: [{ port: 80 }] }");
+    expect(await apply(store, same + service)).toMatch(/same unchanged\n.*web created/);
+
+    await others("annotate cm broken -n parted --overwrite engenho.dev/applied=x");
+    const { stderr } = await attempt("get", "cm", "broken", "-n", "parted", "--store", store);
+    expect(stderr).toContain(`"broken" is damaged`);
+  });
+
   test("the next read of an object shows another client's create, edit, damage and delete", async () => {
     const store = address("fresh");
     const { face } = await serve(store);

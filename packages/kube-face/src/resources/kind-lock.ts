@@ -5,7 +5,7 @@
 
 import { randomInt, randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
-import { BackendError, type ResourceRef, type Revision, type StoreBackend } from "@engenho/sdk";
+import { BackendError, type ResourceRef, type Revision } from "@engenho/sdk";
 import { capabilitiesFor } from "@engenho/sdk/internal";
 import { builtInKind } from "../kinds/built-in-kinds.ts";
 import type { Kind } from "../kinds/kind.ts";
@@ -41,7 +41,7 @@ export function withKindLock<Result>(
     const { backend } = store;
     const ref = { kind: leaseKind.kind, namespace: leaseNamespace, name: `engenho-${kind.plural}` };
     if (!needsLease(store, ref)) return task(undefined);
-    const { revision, expiry } = await acquire(backend, ref);
+    const { revision, expiry } = await acquire(store, ref);
     try {
       return await task(expiry);
     } finally {
@@ -63,7 +63,7 @@ function needsLease(store: ObjectStore, lease: ResourceRef): boolean {
   );
 }
 
-async function acquire(backend: StoreBackend, ref: ResourceRef): Promise<Held> {
+async function acquire(store: ObjectStore, ref: ResourceRef): Promise<Held> {
   const lease = {
     apiVersion: "coordination.k8s.io/v1",
     kind: ref.kind,
@@ -77,12 +77,12 @@ async function acquire(backend: StoreBackend, ref: ResourceRef): Promise<Held> {
       seen !== undefined && performance.now() - seen.at >= leaseMs ? seen.revision : "absent";
     const expiry = AbortSignal.timeout(holdMs);
     try {
-      const { revision } = await backend.apply("json", body, { ifRevision });
+      const { revision } = await store.backend.apply("json", body, { ifRevision });
       return { revision, expiry };
     } catch (error) {
       if (!BackendError.is(error, "conflict")) throw error;
     }
-    const revision = await revisionOf(backend, ref);
+    const revision = await revisionOf(store, ref);
     if (revision === undefined) seen = undefined;
     else if (revision !== seen?.revision) seen = { revision, at: performance.now() };
     await sleep(randomInt(longestPauseMs));
@@ -91,9 +91,10 @@ async function acquire(backend: StoreBackend, ref: ResourceRef): Promise<Held> {
   throw new BackendError("timeout", reason, { outcome: "none" });
 }
 
-async function revisionOf(backend: StoreBackend, ref: ResourceRef): Promise<Revision | undefined> {
+async function revisionOf(store: ObjectStore, ref: ResourceRef): Promise<Revision | undefined> {
+  const { backend } = store;
   try {
-    return (await backend.get(ref, "native")).revision;
+    return (await backend.get(ref, store.cheapestFormatOf(leaseKind))).revision;
   } catch (error) {
     // No server holds a damaged Lease, and it has nothing worth keeping.
     if (BackendError.is(error, "corrupt")) await backend.delete(ref).catch(() => {});

@@ -75,8 +75,9 @@ export async function confirmUnchanged(
   const mayBeStale = sharing === "shared" && reads !== "linearizable";
   if (!mayBeStale || management !== undefined || revision === notStored) return;
   if (!store.preconditionsOf(kind).includes("replace")) return;
-  const { body } = await backend.get(ref, "native");
-  await backend.apply("native", body, { ifRevision: revision });
+  const format = store.cheapestFormatOf(kind);
+  const { body } = await backend.get(ref, format);
+  await backend.apply(format, body, { ifRevision: revision });
 }
 
 function encode(manifest: JsonObject, maxBodyBytes: number): Uint8Array {
