@@ -67,7 +67,7 @@ const byText: readonly (readonly [RegExp, Classification])[] = [
     /^No connection established.*alert (?:certificate|bad certificate|unknown ca)/,
     untrusted(
       "permission_denied",
-      "etcd requires a client certificate signed by its certificate authority: set `tls.cert` and `tls.key` (for an address: ETCDCTL_CERT and ETCDCTL_KEY)",
+      "etcd requires a client certificate signed by its certificate authority: set `tls.cert` and `tls.key` (for an address: ETCDCTL_CERT and ETCDCTL_KEY), and renew it if it has expired",
     ),
   ],
   [
