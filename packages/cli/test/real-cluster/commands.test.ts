@@ -4,6 +4,7 @@ import { subscribe, unsubscribe } from "node:diagnostics_channel";
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { describe, expect, test } from "vitest";
+import { openStore } from "../../src/index.ts";
 import { fileWith, temporaryDirectory } from "../support.ts";
 import { eventually, startCluster } from "./cluster.ts";
 import { configMap, definition, deployment, manifest, namespace } from "./manifests.ts";
@@ -264,8 +265,19 @@ describe.skipIf(started === undefined)("on a real cluster", { timeout: 600_000 }
         configMap("name: broken, namespace: parted") +
         manifest("coordination.k8s.io/v1", "Lease", lock),
     );
+    await using part = await openStore(started.etcdAddress);
+    const ref = { kind: "ConfigMap", namespace: "default", name: "same" };
+    const { revision } = await part.apply("yaml", (await part.get(ref, "yaml")).body);
     const service = manifest("v1", "Service", "name: web", "spec: { ports: [{ port: 80 }] }");
     expect(await apply(store, same + service)).toMatch(/same unchanged\n.*web created/);
+    expect(await part.get(ref, "yaml")).toMatchObject({ revision });
+
+    const undefinedKind =
+      "{ apiVersion: x.io/v1, kind: Gizmo, metadata: { name: one, namespace: default } }";
+    await part.apply("yaml", Buffer.from(undefinedKind));
+    expect(await engenho("get", "gizmos.x.io", "-o", "yaml", "--store", store)).toContain(
+      "name: one",
+    );
 
     await others("annotate cm broken -n parted --overwrite engenho.dev/applied=x");
     const { stderr } = await attempt("get", "cm", "broken", "-n", "parted", "--store", store);

@@ -2,6 +2,7 @@
 
 import { setTimeout as sleep } from "node:timers/promises";
 import { BackendError, type DeleteOptions, type WriteOptions } from "@engenho/sdk";
+import { capabilitiesFor } from "@engenho/sdk/internal";
 import { type CachedObject, cacheKey, notStored, type ObjectKey } from "../cache/cached-object.ts";
 import type { UnreadableEntry } from "../cache/unreadable-entries.ts";
 import { ApiError, refusedByStore } from "../http/api-error.ts";
@@ -76,6 +77,8 @@ export async function confirmUnchanged(
   if (!mayBeStale || management !== undefined || revision === notStored) return;
   if (!store.preconditionsOf(kind).includes("replace")) return;
   const format = store.cheapestFormatOf(kind);
+  // A translation would lose a manifest's comments, so it is written only if the part may be stale.
+  if (format !== "native" && capabilitiesFor(backend, ref).reads === "linearizable") return;
   const { body } = await backend.get(ref, format);
   await backend.apply(format, body, { ifRevision: revision });
 }
