@@ -246,5 +246,6 @@ test("the summary shows each warning, and the status stays 0", async () => {
   const lines = summaryLines(report, { paint: createPaint(false), reportPath: undefined });
   for (const text of ["`skipDamaged`", "`diagnostics().damaged`", "`await using`"])
     expect(lines).toContainEqual(expect.stringContaining(text));
+  expect(lines.join(" ")).not.toContain("covered only a part");
   expect(report.exitStatus).toBe(0);
 });
