@@ -49,10 +49,10 @@ function readWhole(path: string | undefined): string | undefined {
   try {
     if (path === undefined || !statSync(path).isFile()) return undefined;
     const text = readFileSync(path, "utf8");
-    const lastBlock = text.lastIndexOf("-----BEGIN ");
-    return lastBlock !== -1 && /-----END [\w ]+-----/.test(text.slice(lastBlock))
-      ? text
-      : undefined;
+    const lastEnd = text.lastIndexOf("-----END ");
+    const isWhole =
+      lastEnd > text.lastIndexOf("-----BEGIN ") && text.includes("-----", lastEnd + 1);
+    return isWhole ? text : undefined;
   } catch {
     return undefined;
   }
