@@ -1,7 +1,9 @@
 /** TLS, Unix sockets and first opens, through each client library. */
 
 import { execFileSync } from "node:child_process";
+import { once } from "node:events";
 import { copyFileSync, mkdtempSync, rmSync } from "node:fs";
+import { type AddressInfo, connect, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { freePorts } from "@engenho/testbed";
@@ -55,6 +57,26 @@ for (const { name, plugin, server, start, createHolder } of systems) {
       rmSync(`${key}.copy`);
       await database.restart();
       await expect.poll(() => put(store, "b"), patiently).toBeDefined();
+    });
+
+    // An uncaught exception fails the run.
+    test("a login that ends within the TLS handshake does not crash the process", async () => {
+      const handshakeStart = Buffer.of(0x16, 0x03, 0x01);
+      let isInHandshake = false;
+      await using relay = createServer((client) => {
+        const upstream = connect(database.port, "127.0.0.1").on("error", () => {});
+        client.on("error", () => {}).on("close", () => upstream.destroy());
+        upstream.pipe(client);
+        client.on("data", (chunk: Buffer) => {
+          if (chunk.includes(handshakeStart)) isInHandshake = true;
+          else upstream.write(chunk);
+        });
+      });
+      await once(relay.listen(0, "127.0.0.1"), "listening");
+      const address = database.address.replace(/:\d+/, `:${(relay.address() as AddressInfo).port}`);
+      const opening = open(plugin, `${address}?tls&ca=${cert}`);
+      await expect(opening).rejects.toMatchObject({ code: "unavailable" });
+      expect(isInHandshake).toBe(true);
     });
 
     test("a missing database is not_found", async () => {

@@ -136,8 +136,13 @@ export class Session {
     if (this.hasEnded) return;
     void this.#logOut();
     this.#ending.abort(reason);
+    // If the socket closes within the TLS handshake without an error, mysql2 reports two errors,
+    // and nothing can catch the second.
+    const mayBeInHandshake = this.#client === undefined && this.#settings.tls !== undefined;
     // Some clients send their logout in the next turn. Without it, servers log a lost client.
-    setImmediate(() => this.#socket?.destroy());
+    setImmediate(() =>
+      this.#socket?.destroy(mayBeInHandshake ? new Error("the login was cancelled") : undefined),
+    );
   }
 
   #withLiterals(sql: string, values: SqlValue[]): { statement: string; parameters: SqlValue[] } {
