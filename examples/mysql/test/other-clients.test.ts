@@ -1,5 +1,6 @@
 /** Clients that connect by themselves, and mistakes in an author's `connect`. */
 
+import { once } from "node:events";
 import {
   createSqlPlugin,
   type SqlConnection,
@@ -56,6 +57,18 @@ describe.skipIf(onPostgres.server === undefined)("on a real PostgreSQL", () => {
     expect(await names(store)).toEqual(["a", "b"]);
     await store.close();
     await expect.poll(() => database.sql(`SELECT count(*) ${sessions}`), patiently).toBe("0");
+  });
+
+  // Node repeats an error on the TLS socket, where the mariadb connector no longer listens.
+  test("a TLS login that times out closes its socket without an error", async () => {
+    let closing: Promise<unknown[]> | undefined;
+    const plugin = pluginWith(({ openSocket }) => {
+      closing = once(openSocket(), "close");
+      return new Promise(() => {});
+    });
+    const opening = open(plugin, `${database.address}?tls&timeout=100ms`);
+    await expect(opening).rejects.toMatchObject({ code: "unavailable" });
+    await expect(closing).resolves.toEqual([false]);
   });
 
   test("a read after a lost commit waits until that commit has arrived", async () => {

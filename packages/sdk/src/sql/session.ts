@@ -136,13 +136,13 @@ export class Session {
     if (this.hasEnded) return;
     void this.#logOut();
     this.#ending.abort(reason);
-    // If the socket closes within the TLS handshake without an error, mysql2 reports two errors,
-    // and nothing can catch the second.
     const mayBeInHandshake = this.#client === undefined && this.#settings.tls !== undefined;
     // Some clients send their logout in the next turn. Without it, servers log a lost client.
-    setImmediate(() =>
-      this.#socket?.destroy(mayBeInHandshake ? new Error("the login was cancelled") : undefined),
-    );
+    setImmediate(() => {
+      if (this.#socket === undefined) return;
+      if (mayBeInHandshake) reverseCloseListeners(this.#socket);
+      this.#socket.destroy();
+    });
   }
 
   #withLiterals(sql: string, values: SqlValue[]): { statement: string; parameters: SqlValue[] } {
@@ -221,4 +221,14 @@ export class Session {
       // The connection is already broken.
     }
   }
+}
+
+/**
+ * Lets Node's listener destroy the TLS socket before the client's older one runs. Otherwise mysql2
+ * ends that socket, and reports a second error that nothing can catch. Passing an error to
+ * `destroy` would crash the mariadb connector instead.
+ */
+function reverseCloseListeners(socket: Socket): void {
+  for (const listener of socket.rawListeners("close") as (() => void)[])
+    socket.off("close", listener).prependListener("close", listener);
 }
