@@ -1,13 +1,8 @@
 /** Reads what a store holds before a restore replaces it. */
 
 import { readKind } from "@engenho/faces/internal";
-import {
-  BackendError,
-  decodeSnapshot,
-  encodeEnvelope,
-  type SnapshotEntry,
-  type StoreBackend,
-} from "@engenho/sdk";
+import { BackendError, decodeSnapshot, type SnapshotEntry, type StoreBackend } from "@engenho/sdk";
+import { asNative } from "../kinds/envelopes.ts";
 
 export interface TargetContent {
   readonly entries: readonly SnapshotEntry[];
@@ -44,11 +39,7 @@ async function listKinds(store: StoreBackend, kinds: readonly string[]): Promise
   for (const kind of kinds) {
     try {
       const { items } = await store.list(kind, undefined, "json");
-      for (const { ref, format, body } of items) {
-        const envelope =
-          format === "native" ? body : encodeEnvelope({ ref, format, payload: body });
-        entries.push({ ref, envelope });
-      }
+      for (const { ref, body } of items.map(asNative)) entries.push({ ref, envelope: body });
     } catch (error) {
       if (!BackendError.is(error)) throw error;
       unreadable.push(error.reason);

@@ -3,6 +3,7 @@
 import { subscribe, unsubscribe } from "node:diagnostics_channel";
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { encodeEnvelope } from "@engenho/sdk";
 import { describe, expect, test } from "vitest";
 import { openStore } from "../../src/index.ts";
 import { fileWith, temporaryDirectory } from "../support.ts";
@@ -283,6 +284,35 @@ describe.skipIf(started === undefined)("on a real cluster", { timeout: 600_000 }
     const { stderr } = await attempt("get", "cm", "broken", "-n", "parted", "--store", store);
     expect(stderr).toContain(`"broken" is damaged`);
   });
+
+  test.for(["json", "yaml"] as const)(
+    "a repair of %s in such a mix keeps the uid that one of many objects refers to",
+    async (format) => {
+      const directory = await temporaryDirectory();
+      const route = `{ namespaces: [kube-public], store: "${address("repaired")}" }`;
+      const parts = `{ routes: [${route}], otherwise: "${directory}" }`;
+      const store = await fileWith(
+        "mix.yaml",
+        `faces: [{ name: a, protocol: kubernetes, store: ${parts} }]`,
+      );
+      const uid = "0b6f1c1e-6a55-4c0e-9d57-3f1f4f6f2a10";
+      const owners = `ownerReferences: [{ apiVersion: v1, kind: ConfigMap, name: owner, uid: ${uid} }]`;
+      {
+        await using part = await openStore(directory, { create: true });
+        const unrelated = Array.from({ length: 101 }, (_, index) => `name: a${index}`);
+        await Promise.all(
+          [...unrelated, `name: z, ${owners}`].map((metadata) => {
+            const secret = manifest("v1", "Secret", `${metadata}, namespace: default`);
+            return part.apply("yaml", Buffer.from(secret));
+          }),
+        );
+        const ref = { kind: "ConfigMap", namespace: "default", name: "owner" };
+        await part.apply("native", encodeEnvelope({ ref, format, payload: Buffer.from('{"ki') }));
+      }
+      await apply(store, configMap("name: owner, namespace: default"));
+      expect(await engenho("get", "cm", "owner", "-o", "json", "--store", store)).toContain(uid);
+    },
+  );
 
   test("the next read of an object shows another client's create, edit, damage and delete", async () => {
     const store = address("fresh");
