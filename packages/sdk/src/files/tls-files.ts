@@ -49,9 +49,9 @@ function readWhole(path: string | undefined): string | undefined {
   try {
     if (path === undefined || !statSync(path).isFile()) return undefined;
     const text = readFileSync(path, "utf8");
+    const lastBegin = text.lastIndexOf("-----BEGIN ");
     const lastEnd = text.lastIndexOf("-----END ");
-    const isWhole =
-      lastEnd > text.lastIndexOf("-----BEGIN ") && text.includes("-----", lastEnd + 1);
+    const isWhole = lastBegin !== -1 && lastEnd > lastBegin && text.includes("-----", lastEnd + 1);
     return isWhole ? text : undefined;
   } catch {
     return undefined;
