@@ -285,12 +285,19 @@ describe.skipIf(started === undefined)("on a real cluster", { timeout: 600_000 }
     expect(stderr).toContain(`"broken" is damaged`);
   });
 
-  test.for(["json", "yaml"] as const)(
-    "a repair of %s in such a mix keeps the uid that one of many objects refers to",
-    async (format) => {
+  test.for([
+    ["json", "cluster"],
+    ["yaml", "cluster"],
+    ["json", "directory"],
+  ] as const)(
+    "a repair of %s keeps the uid that one of many objects refers to, with a route to a %s",
+    async ([format, routed]) => {
       const directory = await temporaryDirectory();
-      const route = `{ namespaces: [kube-public], store: "${address("repaired")}" }`;
-      const parts = `{ routes: [${route}], otherwise: "${directory}" }`;
+      const inCluster = address("repaired");
+      const parts =
+        routed === "cluster"
+          ? `{ routes: [{ namespaces: [kube-public], store: "${inCluster}" }], otherwise: "${directory}" }`
+          : `{ routes: [{ namespaces: [default], store: "${directory}" }], otherwise: "${inCluster}" }`;
       const store = await fileWith(
         "mix.yaml",
         `faces: [{ name: a, protocol: kubernetes, store: ${parts} }]`,
