@@ -5,7 +5,7 @@ import type { ServerKind } from "./server-kind.ts";
 const directory = new URL("../../go/kubernetes/", import.meta.url);
 
 /** The Go module's sources do not contain their version. */
-const linkerFlags = "-X k8s.io/component-base/version.gitVersion=v1.35.12";
+const linkerFlags = "-X k8s.io/component-base/version.gitVersion=v1.37.3";
 
 /** The Kubernetes API server. It needs an etcd. */
 export const kubeApiserver: ServerKind = {
