@@ -1,4 +1,5 @@
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { execFileSync } from "node:child_process";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
@@ -25,4 +26,17 @@ test("a file that lacks its start or its end leaves the earlier authority in use
     expect(authorityAfter(block.slice(cut))).toBe("earlier");
     expect(authorityAfter(block.slice(0, -cut))).toBe("earlier");
   }
+});
+
+test("a pair is renewed even if only the caller's client knows its passphrase", () => {
+  const paths = { cert: join(directory, "client.crt"), key: join(directory, "client.key") };
+  const issue = () => {
+    const request = "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -subj /CN=test";
+    const output = ["-passout", "pass:secret", "-out", paths.cert, "-keyout", paths.key];
+    execFileSync("openssl", [...request.split(" "), ...output], { stdio: "pipe" });
+    return { cert: readFileSync(paths.cert, "utf8"), key: readFileSync(paths.key, "utf8") };
+  };
+  const files = new TlsFiles(paths, issue());
+  const renewed = issue();
+  expect(files.read()).toEqual(renewed);
 });
