@@ -28,7 +28,7 @@ export interface Reply {
 /** @param intercept Returns the reply to a path and query, or undefined to forward the request. */
 export async function startProxy(
   plane: ControlPlane,
-  intercept?: (path: string) => Reply | undefined,
+  intercept?: (path: string) => Reply | "silence" | undefined,
 ): Promise<Proxy> {
   const own = await certificate();
   const upstream = connect(plane.endpoint, { ca: plane.ca });
@@ -40,6 +40,7 @@ export async function startProxy(
     const reply = intercept?.(headers[":path"] ?? "");
     if (reply !== undefined) {
       stream.on("error", () => {}).resume();
+      if (reply === "silence") return;
       stream.respond({ ":status": reply.status, ...reply.headers });
       stream.end(reply.text);
       return;
