@@ -7,6 +7,7 @@ import { syncFileOperations } from "./commit/sync-file-operations.ts";
 import type { PlatformEvidence } from "./evidence/platform-evidence.ts";
 import { type FileOperations, fileOperations } from "./file-operations.ts";
 import { appendRunner } from "./journal/append-runner.ts";
+import type { Owner } from "./ownership.ts";
 
 /**
  * Every modification goes through `operations` or a runner, except for the lock file (see
@@ -19,6 +20,8 @@ export interface Disk {
   readonly makeRunner: (place: WorkerPlace) => JobRunner;
   /** Replaces the filesystem probes. By default the root itself is probed. */
   readonly gatherEvidence?: (root: string) => Promise<PlatformEvidence>;
+  /** Who gets new entries, if not the user of this process. */
+  readonly owner?: Owner | undefined;
 }
 
 /** The real disk, with worker threads for writes. */

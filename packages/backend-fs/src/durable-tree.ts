@@ -25,7 +25,7 @@ import { TreeError } from "./commit/tree-problem.ts";
 import type { OpenFile } from "./file-operations.ts";
 import { errnoOf } from "./errno.ts";
 import { fsError, problemError } from "./fs-error.ts";
-import { directoryMode } from "./modes.ts";
+import { makeOwnedDirectory } from "./ownership.ts";
 import { temporaryDirectory } from "./internal-directories.ts";
 import type { FileContent } from "./read-regular-file.ts";
 import { unpackFiles } from "./reading/file-pack.ts";
@@ -77,7 +77,7 @@ export class DurableTree {
    */
   constructor(
     root: string,
-    { operations, makeRunner }: Disk,
+    { operations, makeRunner, owner }: Disk,
     syncs: boolean,
     sentinel?: Sentinel,
     isSoleWriter = true,
@@ -85,9 +85,9 @@ export class DurableTree {
     this.#isSoleWriter = isSoleWriter;
     this.root = root;
     this.#syncs = syncs;
-    this.#place = { root, operations, sentinel };
-    this.#runner = makeRunner({ root, syncs, sentinel });
-    this.#appender = makeRunner({ root, syncs, sentinel, inOrder: true });
+    this.#place = { root, operations, sentinel, owner };
+    this.#runner = makeRunner({ root, syncs, sentinel, owner });
+    this.#appender = makeRunner({ root, syncs, sentinel, owner, inOrder: true });
     this.#commits = new GroupCommit((changes) => this.#commitBatch(changes), maxBatchesInFlight);
   }
 
@@ -290,7 +290,7 @@ export class DurableTree {
   async clearDirectory(directory: string): Promise<void> {
     try {
       await this.removeDirectory(directory);
-      await this.#place.operations.makeDirectory(this.absolute(directory), directoryMode);
+      await makeOwnedDirectory(this.#place.operations, this.absolute(directory), this.#place.owner);
     } catch (error) {
       throw fsError(error, `empty ${this.absolute(directory)}`);
     }

@@ -3,7 +3,7 @@
  * ends.
  */
 
-import { close, constants, fchown, fstat, ftruncate, lstat, open, read, write } from "node:fs";
+import { close, constants, fstat, ftruncate, lstat, open, read, write } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { BackendError } from "@engenho/sdk";
@@ -13,6 +13,7 @@ import { errnoOf } from "./errno.ts";
 import { fsError } from "./fs-error.ts";
 import { metaFile } from "./internal-directories.ts";
 import { fileMode } from "./modes.ts";
+import { giveToOwner, otherOwnerOf } from "./ownership.ts";
 
 /**
  * The lock file. It is never removed, because a second process could then lock a new file of the
@@ -123,25 +124,11 @@ async function openOrMake(path: string, root: string): Promise<number> {
   }
   try {
     const made = await openFile(path, openFlags | constants.O_CREAT | constants.O_EXCL, fileMode);
-    await giveToOwner(made, root);
+    giveToOwner({ path, descriptor: made }, otherOwnerOf(root));
     return made;
   } catch (error) {
     if (errnoOf(error) !== "EEXIST") throw error;
     return openFile(path, openFlags);
-  }
-}
-
-/**
- * When running as root, gives the lock file to the directory's owner, who could not open the store
- * otherwise. A failure is ignored, because the lock still works.
- */
-async function giveToOwner(descriptor: number, root: string): Promise<void> {
-  if (process.geteuid?.() !== 0) return;
-  try {
-    const { uid, gid } = await promisify(lstat)(root);
-    if (uid !== 0) await promisify(fchown)(descriptor, uid, gid);
-  } catch {
-    return;
   }
 }
 

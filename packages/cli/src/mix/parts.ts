@@ -4,6 +4,7 @@ import { assemble, type Assembly } from "@engenho/faces/internal";
 import type { StoreBackend, StoreLocation } from "@engenho/sdk";
 import type { FacePlan, PartPlan, StorePlan } from "../cluster-file/read-cluster-file.ts";
 import { defaultNamespace, type OpenMode, type OpenOptions } from "../stores/open-options.ts";
+import { createAsOwner } from "./part-owner.ts";
 import { Part } from "./part.ts";
 import { mayBeLost, type Selector } from "./rules/layout.ts";
 
@@ -73,7 +74,10 @@ export class Parts {
   }
 
   async create(absent: readonly Part[]): Promise<void> {
-    for (const part of absent) await this.#reopen(part, "create");
+    for (const part of absent) {
+      await createAsOwner(part, this.all);
+      await this.#reopen(part, "create");
+    }
   }
 
   /** Resolves to true if another process has created a store since it was found absent. */

@@ -1,0 +1,54 @@
+/** Gives what root creates in another user's store to that user, who could not read it. */
+
+import { existsSync, fchownSync, lstatSync, realpathSync } from "node:fs";
+import { join } from "node:path";
+import type { FileOperations, OpenFile } from "./file-operations.ts";
+import { metaFile } from "./internal-directories.ts";
+import { directoryMode } from "./modes.ts";
+
+export interface Owner {
+  readonly uid: number;
+  readonly gid: number;
+}
+
+/**
+ * The owner of `_meta.json`, or of the root while there is none. Undefined unless this process is
+ * root, and that owner is not.
+ */
+export function otherOwnerOf(root: string): Owner | undefined {
+  if (process.geteuid?.() !== 0) return undefined;
+  try {
+    const meta = lstatSync(join(root, metaFile), { throwIfNoEntry: false });
+    const { uid, gid } = meta ?? lstatSync(root);
+    return uid === 0 ? undefined : { uid, gid };
+  } catch {
+    // Opening the lock file reports why the root cannot be entered.
+    return undefined;
+  }
+}
+
+/** @param created An entry that this process has just created, under its real path. */
+export function giveToOwner(created: OpenFile, owner: Owner | undefined): void {
+  if (owner === undefined) return;
+  try {
+    // The owner may have replaced a parent with a link. Linux shows where a descriptor leads.
+    const opened = `/proc/self/fd/${created.descriptor}`;
+    if (realpathSync.native(existsSync(opened) ? opened : created.path) === created.path)
+      fchownSync(created.descriptor, owner.uid, owner.gid);
+  } catch {
+    // Root must still be able to write where it cannot change owners, as in some containers.
+  }
+}
+
+/** Fails with EEXIST, and changes nothing, if the directory exists. */
+export async function makeOwnedDirectory(
+  operations: FileOperations,
+  path: string,
+  owner: Owner | undefined,
+): Promise<void> {
+  await operations.makeDirectory(path, directoryMode);
+  if (owner === undefined) return;
+  const created = await operations.openDirectory(path);
+  giveToOwner(created, owner);
+  await operations.close(created);
+}
