@@ -332,3 +332,27 @@ describe("a move of the command", () => {
     expect(lastWritten).toEqual(from.resourceCount() > 0 ? one : undefined);
   });
 });
+
+test("each owner, and the account of a token, arrives before what needs it", async () => {
+  from = await memory("from");
+  const ownedBy = (kind: string, name: string) => ({ ownerReferences: [{ kind, name }] });
+  const annotations = { "kubernetes.io/service-account.name": "account" };
+  for (const [apiVersion, kind, metadata] of [
+    ["v1", "ConfigMap", { name: "settings", namespace: "a", ...ownedBy("Widget", "widget") }],
+    ["example.com/v1", "Widget", { name: "widget", namespace: "a", ...ownedBy("Zone", "zone") }],
+    ["example.com/v1", "Zone", { name: "zone" }],
+    ["v1", "Pod", { name: "malformed", namespace: "a", ownerReferences: 7 }],
+    ["v1", "Secret", { name: "token", namespace: "a", annotations }],
+    ["v1", "ServiceAccount", { name: "account", namespace: "a" }],
+  ] as const)
+    await from.apply("json", Buffer.from(JSON.stringify({ apiVersion, kind, metadata })));
+  const arrived: string[] = [];
+  const target = wrapBackend(to, {
+    apply(format, body, options) {
+      arrived.push(decodeEnvelope(body).ref.name);
+      return to.apply(format, body, options);
+    },
+  });
+  await mix({ routes: [], otherwise: target, retired: [from] });
+  expect(arrived).toEqual(["zone", "widget", "settings", "malformed", "account", "token"]);
+});

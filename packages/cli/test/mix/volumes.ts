@@ -1,7 +1,8 @@
 /**
  * A plugin for `vol:NAME`: stores in memory, whose clients a test can pause or kill at any write.
  * Names that start with `dir` are locked like directories. The others are shared, and their handles
- * never poll, so that they learn of other writers only through their own calls.
+ * never poll, so that they learn of other writers only through their own calls. Names that start
+ * with `cluster` hold no mix record, and their deletes cascade.
  */
 
 import { randomUUID } from "node:crypto";
@@ -17,6 +18,7 @@ import {
   withPolling,
   wrapBackend,
 } from "@engenho/sdk";
+import { dependentsOf, ownersToKeep } from "./cascading.ts";
 
 export interface Volume {
   readonly entries: Map<string, StoredEntry>;
@@ -94,7 +96,8 @@ export const plugin: BackendPlugin = {
       if (volume.isLocked) throw new BackendError("locked", "the store is in use");
       const isShared = !name.startsWith("vol:dir");
       volume.isLocked = !isShared;
-      const driver = driverOf(volume, clients.get(context.environment["CLIENT"] ?? ""));
+      const isCluster = name.startsWith("vol:cluster");
+      const driver = driverOf(volume, clients.get(context.environment["CLIENT"] ?? ""), isCluster);
       const log = {
         pollMs: Infinity,
         latest: async () => (volume.requests++, headOf(volume)),
@@ -104,8 +107,16 @@ export const plugin: BackendPlugin = {
         name: "vol",
         defaultNamespace,
         idleSyncMs: Infinity,
-        capabilities: { durability: "process", sharing: isShared ? "shared" : "exclusive" },
+        capabilities: {
+          durability: "process",
+          sharing: isShared ? "shared" : "exclusive",
+          ...(isCluster && { kinds: [{ kind: "*" }] }),
+        },
       });
+      if (isCluster)
+        return wrapBackend(store, {
+          wouldKeep: async (plan) => ownersToKeep(plan, volume.entries),
+        });
       // With other capabilities, it looks like a backend that is not built on the SDK.
       const capabilities = { ...store.capabilities };
       return name.startsWith("vol:plain") ? wrapBackend(store, { capabilities }) : store;
@@ -117,7 +128,7 @@ export const plugin: BackendPlugin = {
   },
 };
 
-function driverOf(volume: Volume, onWrite: OnWrite | undefined) {
+function driverOf(volume: Volume, onWrite: OnWrite | undefined, cascades: boolean) {
   const { entries, log } = volume;
   async function write(ref: ResourceRef, entry: StoredEntry | undefined, expected: Expected) {
     await onWrite?.(ref, false);
@@ -125,6 +136,14 @@ function driverOf(volume: Volume, onWrite: OnWrite | undefined) {
     const key = referenceKey(ref);
     if (expected !== undefined && expected !== (entries.get(key)?.revision ?? "absent"))
       throw new BackendError("conflict", "revision mismatch");
+    const written = commit(ref, entry);
+    if (cascades && entry === undefined)
+      for (const dependent of dependentsOf(ref, entries)) commit(dependent, undefined);
+    await onWrite?.(ref, true);
+    return written;
+  }
+  function commit(ref: ResourceRef, entry: StoredEntry | undefined) {
+    const key = referenceKey(ref);
     if (entry === undefined) entries.delete(key);
     else entries.set(key, entry);
     const position = BigInt(log.length + 1);
@@ -134,7 +153,6 @@ function driverOf(volume: Volume, onWrite: OnWrite | undefined) {
       ...ids,
       changes: [entry ? { type: "put", entry } : { type: "remove", ref }],
     });
-    await onWrite?.(ref, true);
     return { position, previous: position - 1n, ...ids };
   }
   return {

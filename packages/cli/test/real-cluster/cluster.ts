@@ -120,6 +120,7 @@ export async function startCluster() {
 
   return {
     etcdAddress: `${plane.etcd.endpoints[0]?.replace("http", "etcd")}/rest?timeout=60s`,
+    environment,
     others,
     objectOf,
     isAlive,

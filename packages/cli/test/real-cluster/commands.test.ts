@@ -3,7 +3,8 @@
 import { subscribe, unsubscribe } from "node:diagnostics_channel";
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { encodeEnvelope } from "@engenho/sdk";
+import { mix } from "@engenho/faces";
+import { BackendError, encodeEnvelope, wrapBackend } from "@engenho/sdk";
 import { describe, expect, test } from "vitest";
 import { openStore } from "../../src/index.ts";
 import { fileWith, temporaryDirectory } from "../support.ts";
@@ -320,6 +321,45 @@ describe.skipIf(started === undefined)("on a real cluster", { timeout: 600_000 }
       expect(await engenho("get", "cm", "owner", "-o", "json", "--store", store)).toContain(uid);
     },
   );
+
+  test("an interrupted move out of the cluster loses nothing to the garbage collector", async () => {
+    const ownedBy = (...names: readonly string[]) =>
+      `ownerReferences: [${names.map((name) => `{ apiVersion: v1, kind: ConfigMap, name: ${name}, uid: ${name} }`).join()}]`;
+    const store = `${address("leaving")}&kinds=ConfigMap`;
+    const openCluster = () => openStore(store, { environment: started.environment });
+    const directory = await temporaryDirectory();
+    await using cluster = await openCluster();
+    for (const metadata of [
+      "name: move-a",
+      "name: move-b",
+      `name: move-c, ${ownedBy("move-a", "move-b")}`,
+      `name: move-d, ${ownedBy("move-c")}`,
+    ])
+      await cluster.apply("yaml", Buffer.from(configMap(metadata)));
+    const before = await cluster.snapshot();
+
+    /** Makes one copy or one delete, and fails at the next. Resolves to true at the end. */
+    const moveOneStep = async (): Promise<boolean> => {
+      const [from, to] = [await openCluster(), await openStore(directory)];
+      let writes = 0;
+      const once = async <T>(write: () => Promise<T>): Promise<T> => {
+        if (writes++ > 0) throw new BackendError("no_space", "interrupted");
+        return write();
+      };
+      const otherwise = wrapBackend(to, { apply: (...args) => once(() => to.apply(...args)) });
+      const retired = wrapBackend(from, { delete: (...args) => once(() => from.delete(...args)) });
+      await mix({ routes: [], otherwise, retired: [retired] }).then(
+        (mixed) => mixed.close(),
+        (error: unknown) => expect(error).toMatchObject({ code: "no_space" }),
+      );
+      return writes <= 1;
+    };
+    while (!(await moveOneStep())) await collectGarbage();
+
+    await using target = await openStore(directory);
+    expect(await target.snapshot()).toEqual(before);
+    expect((await cluster.list("ConfigMap", undefined, "json")).items).toEqual([]);
+  });
 
   test("the next read of an object shows another client's create, edit, damage and delete", async () => {
     const store = address("fresh");
