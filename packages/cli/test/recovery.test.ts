@@ -1,6 +1,6 @@
 /** The commands with which an operator inspects and repairs a store lose nothing. */
 
-import { writeFile } from "node:fs/promises";
+import { copyFile, rename, rm, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { encodeEnvelope } from "@engenho/sdk";
 import { describe, expect, test } from "vitest";
@@ -125,4 +125,44 @@ test("a part inside another part's directory keeps its objects", async () => {
     status: 0,
     stdout: expect.stringMatching(/note .*secrets is another store/),
   });
+});
+
+test.each(["ConfigMap", "ConfigMap/default", "ConfigMap/default/a.envelope"])(
+  "snapshot, copy and doctor name a symbolic link at %s",
+  async (path) => {
+    const [store, outside] = [await storeWith(configMap("a")), await temporaryDirectory()];
+    await filled(store, object("Secret", { name: "login" }));
+    await rename(join(store, path), join(outside, "moved"));
+    await symlink(join(outside, "moved"), join(store, path));
+    await symlink(await fileWith("README.md", ""), join(store, "README.md"));
+    await symlink(outside, join(store, "backups"));
+    const linksNamedBy = async (...args: readonly string[]) => {
+      const { stdout, stderr } = await engenho(...args);
+      return `${stdout}\n${stderr}`.match(/\S+(?= is a symbolic link)/g);
+    };
+    const link = [join(store, path)];
+    expect(await linksNamedBy("snapshot", store, join(outside, "backup"))).toEqual(link);
+    expect(await linksNamedBy("copy", store, join(outside, "copy"))).toEqual(link);
+    await rm(join(outside, "moved"), { recursive: true });
+    expect(await linksNamedBy("doctor", store)).toEqual(link);
+  },
+);
+
+test("the advice for a duplicate file loses neither file", async () => {
+  const store = await storeWith(configMap("a"));
+  const copy = join(store, "ConfigMap/default/a.sync-conflict.envelope");
+  await copyFile(join(store, "ConfigMap/default/a.envelope"), copy);
+  const outside = await temporaryDirectory();
+  for (const args of [
+    ["doctor", store],
+    ["snapshot", store, join(outside, "backup")],
+    ["get", "configmap", "a", "--store", store],
+    ["serve", store, "--port", "0"],
+  ]) {
+    const { stdout, stderr } = await engenho(...args);
+    expect(stdout + stderr).toContain("move all but one out of the store");
+    expect(stdout + stderr).not.toMatch(/several files.*delete/);
+  }
+  await rename(copy, join(outside, "copy"));
+  expect(await names("configmaps", store)).toBe("configmap/a");
 });

@@ -7,6 +7,10 @@ import { wrongResult } from "../wrong-result.ts";
 /** What to do about a `denied` entry. An open store does not read it again. */
 export const deniedAdvice = "correct its owner or mode, and restart any server of this store";
 
+/** This reason has its own advice, because the usual apply or delete would discard every file. */
+export const duplicateReason =
+  "several files hold this resource; move all but one out of the store, and restart any server of it";
+
 /** The corrupt entries of a store. Writing or deleting the resource clears its entry. */
 export class Damage {
   #entries: readonly DamagedEntry[] = [];
