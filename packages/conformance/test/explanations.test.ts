@@ -69,6 +69,16 @@ function crashAfter(...names: string[]) {
   };
 }
 
+/** Takes a crash image while these names are written, if each `put` takes one turn. */
+async function crashDuring(context: Context, ...names: string[]) {
+  const copying = nextTurn().then(() => context.left("crash"));
+  await Promise.all(names.map((name) => apply(context.backend, name)));
+  const image = await copying;
+  // A failure is explained by the store that was used last.
+  await image.backend.list("Node", undefined, "json");
+  return image;
+}
+
 async function explained(check: (context: Context) => Promise<void>, subject: Subject) {
   const lines = explanationLines(await runOne(check, subject));
   return lines.map((line) =>
@@ -174,6 +184,45 @@ describe("a write that is lost while it overlaps another", () => {
   test("is not blamed on the crash if no replay shows it", async () => {
     const lines = await explained(crashAfterRace, racesIn(2));
     expect(lines.at(-1)).toMatch(/overlapped `put` of Node b, so a race is a possible cause/);
+  });
+
+  test("is still one if the crash cuts short a write of another key", async () => {
+    const lines = await explained(async (context) => {
+      await Promise.all(["a", "b"].map((name) => apply(context.backend, name)));
+      await crashDuring(context, "c");
+      fail("the check's own message");
+    }, racesIn(2));
+    expect(lines.at(-1)).toContain("a race is a possible cause");
+  });
+
+  test("is still one in an image whose crash cut short an earlier write of the key", async () => {
+    const lines = await explained(async (context) => {
+      const image = await crashDuring(context, "a");
+      await Promise.all(["a", "b"].map((name) => apply(image.backend, name)));
+      await image.reopen();
+      fail("the check's own message");
+    }, racesIn(3));
+    expect(lines.join("\n")).toContain("in the middle of #1");
+    expect(lines.at(-1)).toContain("a race is a possible cause");
+  });
+
+  test("is not suspected of a write that is not atomic", async () => {
+    const subject = onMap((entries, inner) => ({
+      async put(...args) {
+        entries.delete(referenceKey(args[0].ref));
+        await nextTurn();
+        await inner.put(...args);
+      },
+    }));
+    const lines = await explained(async (context) => {
+      await apply(context.backend, "a");
+      await crashDuring(context, "a", "b");
+      fail("the check's own message");
+    }, subject);
+    expect(lines).toContain(
+      "(the store is copied, as a crash would leave it, in the middle of #2, #3)",
+    );
+    expect(lines.join("\n")).not.toContain("race");
   });
 });
 
