@@ -6,8 +6,6 @@
 import {
   type ApplyResult,
   BackendError,
-  decodeEnvelope,
-  decodeSnapshot,
   formatReference,
   type Resource,
   type ResourceRef,
@@ -21,6 +19,7 @@ import { keepsBytes } from "./fixtures/kind-capabilities.ts";
 import { linkCall } from "./linearizability/failed-history.ts";
 import type { Operation, OperationInput, OperationResult } from "./linearizability/operation.ts";
 import type { SubjectManifest } from "../subject/subject.ts";
+import { readSnapshot, readSnapshotEnvelope } from "./read-snapshot.ts";
 import type { ObservedEvent } from "./watches/observed-watch.ts";
 
 /** A write to make and record. */
@@ -193,8 +192,8 @@ export class HistoryRecorder {
     refs: readonly ResourceRef[],
   ): Promise<void> {
     await this.#read(client, backend, refs, async () =>
-      decodeSnapshot(await backend.snapshot()).map(({ ref, envelope }) => {
-        const { format, payload } = decodeEnvelope(envelope);
+      readSnapshot(await backend.snapshot()).map(({ ref, envelope }) => {
+        const { format, payload } = readSnapshotEnvelope(envelope);
         if (format === undefined) return { ref, body: envelope, format: "native" };
         return { ref, body: payload, format };
       }),

@@ -5,6 +5,7 @@ import { applyAtOnce } from "../checks/fixtures/apply-manifests.ts";
 import type { Manifest } from "../checks/fixtures/fixtures.ts";
 import { keepsBytes } from "../checks/fixtures/kind-capabilities.ts";
 import { restores, snapshots } from "../checks/fixtures/snapshot-capabilities.ts";
+import { readSnapshot } from "../checks/read-snapshot.ts";
 import { contentProblems, manifestsOf, referenceProblems } from "./compare-store.ts";
 import type { Aspect } from "./interop-report.ts";
 
@@ -37,7 +38,7 @@ export async function roundTrip(
   const { backend: source } = await from();
   await applyAtOnce(source, manifests);
   const sent = await source.snapshot();
-  const entries = decodeSnapshot(sent);
+  const entries = readSnapshot(sent);
   const exact = (kind: string): boolean => keepsBytes(source.capabilities, kind);
   // Check the source first, so that its losses are not blamed on the target.
   note(comparison, "references", "before it is sent", await referenceProblems(source, manifests));

@@ -3,7 +3,6 @@
 import {
   type ApplyResult,
   type Capabilities,
-  decodeSnapshot,
   encodeSnapshot,
   type ResourceRef,
   type WriteOptions,
@@ -14,6 +13,7 @@ import { longestValue } from "../fixtures/large-manifests.ts";
 import { snapshotEntry } from "../fixtures/snapshot-entry.ts";
 import { mapConcurrently } from "../map-concurrently.ts";
 import { settleWithin, timedOut } from "../../stores/timing/deadline.ts";
+import { readSnapshot } from "../read-snapshot.ts";
 import type { Value, Values } from "./possible-state.ts";
 import type { TrackedStore } from "./tracked-store.ts";
 
@@ -204,7 +204,7 @@ export const takeSnapshot: Call = readOfMissed(
   "a snapshot that must catch up",
   async (store, _ref, signal) => {
     const { present } = store;
-    const entries = decodeSnapshot(await store.backend.snapshot({ signal }));
+    const entries = readSnapshot(await store.backend.snapshot({ signal }));
     const missing = present.find((name) => !entries.some(({ ref }) => ref.name === name));
     assert(
       missing === undefined,
