@@ -1,6 +1,7 @@
 /** Conditions for `appliesTo` that carry their own description, for `explain` and `--verbose`. */
 
 import type { Capabilities } from "@engenho/sdk";
+import { type Hook, withHookCause } from "../subject/missing-hook.ts";
 import type { Subject } from "../subject/subject.ts";
 import type { Requirement } from "./requirement.ts";
 
@@ -13,12 +14,19 @@ export type Condition = AppliesTo & {
   readonly text: string;
   /** For `allOf`, the conditions that must all hold. */
   readonly parts?: readonly Condition[];
+  /** The hook that a subject lacks if this does not hold. */
+  readonly hook?: Hook;
 };
 
 /** Describes a test. */
 export function condition(text: string, test: AppliesTo): Condition {
   const holds: AppliesTo = (capabilities, subject) => test(capabilities, subject);
   return Object.assign(holds, { text });
+}
+
+/** Describes a test of whether the subject has a hook. */
+export function hookCondition(hook: Hook, text: string, test: AppliesTo): Condition {
+  return Object.assign(condition(text, test), { hook });
 }
 
 /** Holds if every condition does. They are tested in order. */
@@ -47,7 +55,9 @@ export function whyNotApplicable(
 ): string | undefined {
   const parts = appliesTo === undefined ? [] : (allOf(described(appliesTo)).parts ?? []);
   const unmet = parts.find((part) => !part(capabilities, subject));
-  return unmet === undefined ? undefined : `it applies only where ${unmet.text}`;
+  if (unmet === undefined) return undefined;
+  const reason = `it applies only where ${unmet.text}`;
+  return unmet.hook === undefined ? reason : withHookCause(reason, unmet.hook, subject);
 }
 
 /** Other suites may use plain functions. */

@@ -4,7 +4,7 @@ import type { Capabilities, ResourceFormat } from "@engenho/sdk";
 import { Fixtures } from "../checks/fixtures/fixtures.ts";
 import { restores, snapshots } from "../checks/fixtures/snapshot-capabilities.ts";
 import { sourceOf } from "../subject/subject-source.ts";
-import { allOf, anyOf, type Condition, condition } from "./applicability.ts";
+import { allOf, anyOf, type Condition, condition, hookCondition } from "./applicability.ts";
 
 /** The capability has this value. */
 export function declares<Name extends keyof Capabilities>(
@@ -31,7 +31,11 @@ export function hasHook(
     | "compact"
     | "restart",
 ): Condition {
-  return condition(`the subject has \`${hook}\``, (_, subject) => subject[hook] !== undefined);
+  return hookCondition(
+    hook,
+    `the subject has \`${hook}\``,
+    (_, subject) => subject[hook] !== undefined,
+  );
 }
 
 /** A child process can load the subject. */
@@ -41,7 +45,8 @@ export const hasSource: Condition = condition(
 );
 
 /** The suite can break the connections of a handle. */
-export const canDisconnect: Condition = condition(
+export const canDisconnect: Condition = hookCondition(
+  "endpoint",
   "the subject has `endpoint` or `disconnect`",
   (_, { endpoint, disconnect }) => endpoint !== undefined || disconnect !== undefined,
 );

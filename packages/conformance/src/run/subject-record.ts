@@ -4,6 +4,7 @@ import type { Capabilities } from "@engenho/sdk";
 import { whyNotApplicable } from "../requirements/applicability.ts";
 import type { Requirement } from "../requirements/requirement.ts";
 import { openFileGaps } from "../stores/leaks/open-files.ts";
+import { missingHook } from "../subject/missing-hook.ts";
 import { packageOf } from "../subject/package-of.ts";
 import { safeName, safeText } from "../subject/safe-text.ts";
 import { stoppedAttempt } from "../verdict/attempt.ts";
@@ -58,7 +59,9 @@ export class SubjectRecord {
       capabilities,
       ...(hooks.length > 0 && { missingHooks: hooks.map(({ hook }) => hook) }),
       notJudged: [
-        ...hooks.map(({ hook, untested }) => `${untested} (the subject has no ${hook})`),
+        ...hooks.map(
+          ({ name, hook, untested }) => `${untested} (${missingHook(name, subject, hook)})`,
+        ),
         ...openFileGaps(),
       ],
     };

@@ -18,6 +18,7 @@ import type { Context, Store } from "../../stores/context.ts";
 import { currentScope, noteProgress } from "../../stores/leaks/requirement-scope.ts";
 import { settleWithin, timedOut } from "../../stores/timing/deadline.ts";
 import { withResultTimeout } from "../../stores/timing/result-timeout.ts";
+import { type Hook, withHookCause } from "../../subject/missing-hook.ts";
 import type { OutsideWriter } from "../../subject/subject.ts";
 import {
   assert,
@@ -38,6 +39,7 @@ import { attribute, enforcing } from "../violations.ts";
 import { BodyFactory, describeEntry, type Entry } from "./bodies.ts";
 import { type Condition, unconditional } from "./conditions.ts";
 import { Model, type Present, sameBytes } from "./model.ts";
+import { needs } from "./needs.ts";
 import { awaitedLater, pause } from "./pause.ts";
 import type { Random } from "./random.ts";
 import { describeReference, populate, type Population } from "./references.ts";
@@ -254,9 +256,18 @@ export class Scenario implements WatchHost {
 
   /**
    * Records that the current step cannot run. `need` completes the sentence "this step needs …".
+   *
+   * @param missing The hook that the subject lacks, if that is the reason.
    */
-  skipStep(need: string): void {
-    this.unmetNeeds.push(need);
+  skipStep(need: string, missing?: Hook): void {
+    const { subject } = this.context;
+    this.unmetNeeds.push(missing === undefined ? need : withHookCause(need, missing, subject));
+  }
+
+  /** Records that the current step cannot take its crash image. */
+  skipCrashStep(): void {
+    const lacksHook = this.isDurable && this.context.subject.crash === undefined;
+    this.skipStep(needs.crash, lacksHook ? "crash" : undefined);
   }
 
   /**

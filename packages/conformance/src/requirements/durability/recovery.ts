@@ -7,7 +7,7 @@ import { awaitedLater } from "../../checks/scenarios/pause.ts";
 import type { Instance } from "../../stores/check-context.ts";
 import { isQuick } from "../../stores/check-settings.ts";
 import type { Context } from "../../stores/context.ts";
-import { type Condition, condition } from "../applicability.ts";
+import { type Condition, hookCondition } from "../applicability.ts";
 import { durabilityMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 import { type CrashingStore, openCrashingStore } from "./crash-points.ts";
@@ -22,7 +22,11 @@ import {
   type Write,
 } from "./store-state.ts";
 
-const hasSteps: Condition = condition("the subject has `steps`", (_, { steps }) => steps === true);
+const hasSteps: Condition = hookCondition(
+  "steps",
+  "the subject has `steps`",
+  (_, { steps }) => steps === true,
+);
 
 export const recoveryRequirements: readonly Requirement[] = [
   durabilityMust({

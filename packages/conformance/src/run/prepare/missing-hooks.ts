@@ -3,12 +3,14 @@
 import type { Capabilities } from "@engenho/sdk";
 import { canDisconnect } from "../../requirements/conditions.ts";
 import type { Requirement } from "../../requirements/requirement.ts";
+import type { Hook } from "../../subject/missing-hook.ts";
 import type { PreparedSubject } from "./prepare-subject.ts";
 import type { Subject } from "../../subject/subject.ts";
 
 /** A hook that the subject lacks. */
 export interface MissingHook {
-  /** For example `fail()`. */
+  readonly name: Hook;
+  /** How reports show it, for example `fail()`. */
   readonly hook: string;
   /** What stays untested without it. */
   readonly untested: string;
@@ -32,51 +34,60 @@ const followsSystem = ({ externalWrites }: Capabilities): boolean => externalWri
 export const connectionHook: string = "endpoint or disconnect()";
 
 const powerHook: MissingHook = {
+  name: "cutPower",
   hook: "cutPower() that differs from crash()",
   untested: "power loss",
 };
 
 const candidates: readonly Candidate[] = [
   {
+    name: "reopen",
     hook: "reopen()",
     untested: "opening the same store twice",
     members: { reopen: placeholder },
   },
   {
+    name: "fail",
     hook: "fail()",
     untested: "a permanent failure of the system",
     members: { fail: placeholder },
     fits: hasSystem,
   },
   {
+    name: "endpoint",
     hook: connectionHook,
     untested: "recovery from a lost connection or a failover, if the store has a server",
     members: { disconnect: placeholder },
   },
   {
+    name: "restart",
     hook: "restart()",
     untested: "recovery from a restart of the server",
     members: { restart: placeholder },
     fits: canDisconnect,
   },
   {
+    name: "compact",
     hook: "compact()",
     untested: "gaps in a trimmed change history",
     members: { compact: placeholder },
     fits: followsSystem,
   },
   {
+    name: "outside",
     hook: "outside()",
     untested: "writes that bypass the backend",
     members: { outside: placeholder },
     fits: hasSystem,
   },
   {
+    name: "manifest",
     hook: "manifest",
     untested: "format conversion, envelopes and list order for the declared kinds",
     members: { manifest: { write: () => "", read: () => undefined } },
   },
   {
+    name: "steps",
     hook: "steps: true",
     untested: "a crash at every storage step",
     members: { steps: true },
@@ -110,7 +121,7 @@ export function missingHooks(
           appliesTo(capabilities, { ...variant, ...members }),
       ),
     );
-  const missing = all.filter(enablesMore).map(({ hook, untested }) => ({ hook, untested }));
+  const missing: MissingHook[] = all.filter(enablesMore);
   if (cutPowerIsCrash === true) missing.push(powerHook);
   return missing;
 }
@@ -128,6 +139,7 @@ export function untestedWithout(hook: string): string {
 function damageCandidates({ damage }: Pick<Subject, "damage">): Candidate[] {
   if (damage === undefined) return [];
   return damageHooks.map(([name, untested]) => ({
+    name: `damage.${name}`,
     hook: `damage.${name}()`,
     untested,
     members: { damage: { ...damage, [name]: placeholder } },

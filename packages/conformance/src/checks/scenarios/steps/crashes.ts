@@ -71,7 +71,7 @@ export function crashDuring({
     // Long recovery scenarios test leftover temporary files, which a power loss might remove, so
     // they always use `crash`.
     const by = at !== undefined && size > 1 ? "crash" : scenario.nextCrashHook();
-    if (by === undefined) return scenario.skipStep(needs.crash);
+    if (by === undefined) return scenario.skipCrashStep();
     const built =
       verb === "restore" && restores(scenario.capabilities)
         ? buildSnapshot(scenario, random, size)
@@ -139,7 +139,7 @@ export function crashThenWrite({
   readonly count?: number;
 }): Step {
   return sizedStep(count, async (scenario, random, size) => {
-    if (!scenario.canCrash) return scenario.skipStep(needs.crash);
+    if (!scenario.canCrash) return scenario.skipCrashStep();
     await replaceWithNewStore(scenario);
     await runStep(applyMany({ count: 2 }), scenario, random);
     await runStep(crashDuring({ verb, at, count: Math.min(size, 50) }), scenario, random);
@@ -167,7 +167,7 @@ export function failSystemBefore({
   return step(async (scenario, random) => {
     const { subject } = scenario.context;
     if (!scenario.isDurable) return scenario.skipStep(needs.reopen);
-    if (subject.fail === undefined) return scenario.skipStep("a fail() hook");
+    if (subject.fail === undefined) return scenario.skipStep("a fail() hook", "fail");
     if (!scenario.isOriginal || scenario.others.length > 0)
       return scenario.skipStep(needs.singleHandle);
     const { backend, model } = scenario;

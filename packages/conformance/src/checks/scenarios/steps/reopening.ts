@@ -44,7 +44,7 @@ export function reopen(): Step {
 export function crashAndRecover(): Step {
   return step(async (scenario) => {
     const by = scenario.nextCrashHook();
-    if (by === undefined) return scenario.skipStep(needs.crash);
+    if (by === undefined) return scenario.skipCrashStep();
     scenario.record(`${by === "crash" ? "crash" : "lose power"}; open the crash image`);
     await continueWithImage(
       scenario,
@@ -212,7 +212,7 @@ export function crashAtAcknowledgements({
   writes = 1,
 }: { readonly pace?: Pace; readonly writes?: number } = {}): Step {
   return sizedStep(writes, async (scenario, random, size) => {
-    if (!scenario.canCrash) return scenario.skipStep(needs.crash);
+    if (!scenario.canCrash) return scenario.skipCrashStep();
     const { backend } = scenario;
     scenario.record(
       `start ${plural(size, "write")} ${pace === undefined ? "concurrently" : `a few ${pace} apart`}; take a crash image as each is acknowledged`,

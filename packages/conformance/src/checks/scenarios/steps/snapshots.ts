@@ -180,7 +180,7 @@ export function crashDuringAtomicRestore({ count = 1 }: { readonly count?: numbe
   return sizedStep(count, async (scenario, random, size) => {
     if (!restores(scenario.capabilities) || scenario.capabilities.restore !== "atomic")
       return scenario.skipStep(needs.atomicRestore);
-    if (!scenario.canCrash) return scenario.skipStep(needs.crash);
+    if (!scenario.canCrash) return scenario.skipCrashStep();
     const built = buildSnapshot(scenario, random, size);
     scenario.record(
       `restore ${built.text} into a store that has ${scenario.model.present.size}, taking crash images meanwhile`,
