@@ -1,5 +1,6 @@
 /** What the task runner does on each platform and Node version. */
 
+import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { platformProblem } from "../../tools/run/platform.mjs";
@@ -47,4 +48,15 @@ test("the small install pins every runtime dependency to the lockfile's version"
     expect(dependencies[name], name).toBe(installed.version);
   }
   expect(overrides["esbuild"]).toMatch(/^\d/);
+});
+
+test("on Windows, npm start names its directory by an address, which is never refused", () => {
+  const module = new URL("../../tools/run/tasks.mjs", import.meta.url).href;
+  const script = `
+    Object.defineProperty(process, "platform", { value: "win32" });
+    const { tasks } = await import(${JSON.stringify(module)});
+    console.log(tasks.start([])[0][0].command.join(" "));`;
+  const env = { ...process.env, TMPDIR: "/a%20b", TEMP: "/a%20b" };
+  const command = execFileSync(process.execPath, ["--input-type=module", "-e", script], { env });
+  expect(command.toString()).toContain(" dir:/a%2520b ");
 });

@@ -19,10 +19,13 @@ import { testEnvironment } from "./test-environment.mjs";
 
 /** @typedef {readonly (readonly Step[])[]} Stages */
 
+/** The suite refuses a bare path if a file such as package.json happens to lie there. */
+const temporaryAddress = `dir:${tmpdir().replaceAll(/[%?]/g, encodeURIComponent)}`;
+
 const SUBJECTS = [
   "packages/conformance/subjects/in-memory.ts",
   // The subject simulates power losses. Windows does not promise to survive one.
-  process.platform === "win32" ? tmpdir() : "packages/backend-fs/conformance.ts",
+  process.platform === "win32" ? temporaryAddress : "packages/backend-fs/conformance.ts",
 ];
 
 /** The oldest Node that the published packages support. */

@@ -44,6 +44,7 @@ const namesByFolder: Readonly<Record<string, readonly string[]>> = {
     "after-faults",
     "assert-property",
     "author-text",
+    "bare-folder",
     "call-log",
     "capabilities",
     "children",

@@ -40,6 +40,7 @@ describe("exit status 2: the suite cannot run", () => {
       /the report cannot be written: /,
     ],
     ["a module without a default export", ["test/fixtures/no-default.ts"], "has no default export"],
+    ["a plugin's module", ["test/fixtures/file-plugin.ts"], "--backend SCHEME=MODULE"],
     [
       "a default export that is not a subject",
       ["test/fixtures/no-open.ts"],

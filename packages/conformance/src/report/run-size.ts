@@ -33,7 +33,10 @@ function sizeIn(settings: Report["settings"]): RunSize {
 }
 
 /** Whether it is an address of one of this project's backends, to which a user can add nothing. */
-export function isShipped({ address, package: tested }: SubjectReport): boolean {
+export function isShipped({
+  address,
+  package: tested,
+}: Pick<SubjectReport, "address" | "package">): boolean {
   return address !== undefined && /^@engenho\/(?:backend-.*|sdk|cli)$/.test(tested?.name ?? "");
 }
 
