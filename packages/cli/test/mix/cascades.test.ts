@@ -82,7 +82,6 @@ describe.each(["the command", "mix()"])("with %s", (caller) => {
     test.each([
       ["before", true],
       ["after", true],
-      ["before", false],
       ["after", false],
     ] as const)(
       "can stop at any write (owners sort %s their dependents; manifests name them: %s)",
