@@ -1,6 +1,8 @@
 /** TLS with client certificates. */
 
+import { once } from "node:events";
 import { get } from "node:https";
+import { freePorts } from "@engenho/testbed";
 import { expect, test } from "vitest";
 import { createEtcdFace } from "../src/index.ts";
 import { faceUrl } from "../src/server/face-url.ts";
@@ -39,6 +41,25 @@ test("only a client with a certificate from the client CA is served", async () =
   expect(health).toBe(200);
 });
 
+test("the metrics port needs a client certificate too, and has no snapshot", async () => {
+  const identity = await newIdentity();
+  const [metricsPort = 0] = await freePorts(1);
+  const { face } = await serve(await memory(), {
+    tls: { ...identity, clientCa: identity.ca },
+    metricsPort,
+  });
+  const statusOf = async (path: string, tls: object): Promise<unknown> => {
+    const request = get(`https://127.0.0.1:${metricsPort}${path}`, { ...tls, agent: false });
+    const [response] = await once(request, "response");
+    return response.resume().statusCode;
+  };
+  await expect(statusOf("/metrics", { ca: identity.ca })).rejects.toBeInstanceOf(Error);
+  expect(await statusOf("/metrics", identity)).toBe(200);
+  expect(await statusOf("/engenho/v1/snapshot", identity)).toBe(404);
+  face.setTls({ ...identity, clientCa: (await newIdentity()).ca });
+  await expect(statusOf("/metrics", identity)).rejects.toBeInstanceOf(Error);
+});
+
 test("TLS without a client CA is refused", async () => {
   const { cert, key } = await newIdentity();
   const started = createEtcdFace(await memory(), { tls: { cert, key, clientCa: "" } });
@@ -57,6 +78,7 @@ test("new connections use renewed certificates, and invalid ones change nothing"
   const [first, second] = [await newIdentity(), await newIdentity()];
   const { face } = await serve(await memory(), { tls: { ...first, clientCa: first.ca } });
   expect(() => face.setTls({ ...second, key: first.key, clientCa: second.ca })).toThrow("mismatch");
+  expect(() => face.setTls({ ...second, clientCa: "" })).toThrow(TypeError);
   const open = connectTo(face.url, first);
   await open.put("a", "1");
   face.setTls({ ...second, clientCa: second.ca });

@@ -3,8 +3,8 @@
 import { on, once } from "node:events";
 import { type IncomingMessage, request } from "node:http";
 import { text } from "node:stream/consumers";
-import { expect, onTestFinished, test } from "vitest";
-import { type ClientOptions, WebSocket } from "ws";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { type ClientOptions, WebSocket, WebSocketServer } from "ws";
 import { certificate } from "./certificate.ts";
 import { configMap, configMaps, serve } from "./support.ts";
 
@@ -52,6 +52,14 @@ test.each([
 ])("a page of another site is refused: %j", async (options) => {
   const { face } = await serve();
   expect(await statusOf(`${face.url}${watchPath}`, options)).toBe(403);
+});
+
+test("a refused watch is not started", async () => {
+  const { face } = await serve();
+  using upgrade = vi.spyOn(WebSocketServer.prototype, "handleUpgrade");
+  expect(await statusOf(`${face.url}${watchPath}`, { origin: "https://example.com" })).toBe(403);
+  expect(await statusOf(`${face.url}${watchPath}`, {})).toBe(101);
+  expect(upgrade).toHaveBeenCalledOnce();
 });
 
 test("over TLS a watch needs the token, and a refusal is an ordinary response", async () => {
