@@ -410,8 +410,8 @@ describe("before anything starts", () => {
     ],
     [{ peers: { 1: "http://node1.example:2380" } }, "insecure: true"],
     [{ clientUrl: "http://0.0.0.0:2379" }, "insecure: true"],
-    // A wrong acceptance fails on the second URL, and so starts no server.
-    [{ peers: { 1: "http://node1.example:2380", 2: "" }, insecure: "false" }, "insecure: true"],
+    [{ peers: { 1: "http://127.0.0.1.example:2380" } }, "insecure: true"],
+    [{ peers: { 1: "http://node1.example:2380" }, insecure: "false" }, "insecure: true"],
     [{ peers: { 1: "https://10.0.0.1:2380" } }, "requires the `tls` option"],
     [{ tls: {} }, "must use https"],
     [{ peers: { 1: "https://[::1]:2" }, tls: { ca: "", cert: "", key: "" } }, "in PEM"],
@@ -424,7 +424,8 @@ describe("before anything starts", () => {
     [{ startTimeoutMs: 0 }, "startTimeoutMs"],
     [{ endpoints: ["http://127.0.0.1:2379"] }, "not both"],
   ])("%j is refused", async (options, words) => {
-    const asked = optionsOf(options);
+    // Without a program, a wrong acceptance neither listens on these hosts nor calls them.
+    const asked = optionsOf({ ...options, etcd: join(makeDirectory(), "missing") });
     await expect(createRaftBackend(asked)).rejects.toThrow(TypeError);
     await expect(createRaftBackend(asked)).rejects.toThrow(words);
     expect(existsSync(asked.logDir ?? "")).toBe(false);
