@@ -258,3 +258,9 @@ test("a renewed client certificate is used once its key is there too", async () 
   await writeFile(join(at, "key"), second.key);
   expect(await access.tls()).toMatchObject(second);
 });
+
+test("a server without TLS is refused", async () => {
+  const kubeconfig = join(await directory(), "config");
+  await writeFile(kubeconfig, configOf("one", "{token: a}").replace("https:", "http:"));
+  await expect(findAccess({ kubeconfig }, {})).rejects.toThrow("begins with https://");
+});

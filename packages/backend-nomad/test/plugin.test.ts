@@ -22,6 +22,15 @@ test("an address sets preserveCounts and lock", () => {
   expect(settings).toMatchObject({ preserveCounts: true, lock: false });
 });
 
+test("a NOMAD_CAPATH without certificates does not fall back to the public authorities", async () => {
+  const empty = await mkdtemp(join(tmpdir(), "engenho-nomad-"));
+  onTestFinished(() => rm(empty, { recursive: true }));
+  const environment = { NOMAD_ADDR: "https://127.0.0.2:1", NOMAD_CAPATH: empty };
+  expect(() => plugin.parse("nomad:", { base: ".", environment })).toThrow(
+    expect.objectContaining({ code: "invalid_reference" }),
+  );
+});
+
 test.skipIf(server === undefined)(
   "NOMAD_ADDR may be a socket, and NOMAD_HTTP_AUTH a proxy's login",
   async () => {

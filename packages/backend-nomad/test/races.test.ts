@@ -233,12 +233,15 @@ describe.skipIf(server === undefined)("connections", () => {
     const pem = execFileSync("openssl", args, { stdio: "pipe" });
     const port = Number(new URL(box.cluster.address).port);
     const tls = { ca: pem, cert: pem, key: pem };
+    let requests = "";
     const proxy = createTlsServer({ ...tls, requestCert: true }, (socket) => {
+      socket.on("data", (bytes) => (requests += String(bytes)));
       pipeline(socket, connect(port, "127.0.0.1"), socket, () => {});
     });
     const address = `https://${await listen(proxy)}`;
     const store = await box.open({ address, tls });
     expect(await store.apply("hcl", jobFile("web"))).toMatchObject({ operation: "created" });
+    await expect.poll(() => requests).toContain("/v1/event/stream");
     // The pool is shared, but a connection of the first handle must not serve one with other
     // certificates.
     const untrusting = box.open({ address, tls: { cert: pem, key: pem } });

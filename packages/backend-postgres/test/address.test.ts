@@ -39,6 +39,7 @@ test.each([
     { PGUSER: "variable", PGSSLMODE: "unused" },
     { user: "query", sslmode: "require" },
   ],
+  ["postgres://db", { PGSSLMODE: "verify-full" }, { sslmode: "verify-full" }],
   ["postgres://db?sslrootcert=system", {}, { sslmode: "verify-full" }],
 ])("%s with %j", (address, environment, settings) => {
   expect(readAddress(address, { base: ".", environment })).toMatchObject(settings);
@@ -49,6 +50,7 @@ test.each([
   ["postgres://db?target_session_attrs=standby", {}, "target_session_attrs"],
   ["postgres://db", { PGSERVICE: "shop" }, "PGSERVICE"],
   ["postgres://db", { PGGSSENCMODE: "require" }, "PGGSSENCMODE"],
+  ["postgres://db", { PGREQUIRESSL: "1" }, "PGREQUIRESSL"],
   ["postgres://db?sslrootcert=system&sslmode=require", {}, "verify-full"],
   ["postgres://db/shop/store", {}, "?store=NAME"],
   ["postgres://u:hunter2/x@db", {}, "%2F"],

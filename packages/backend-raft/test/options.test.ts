@@ -1,6 +1,8 @@
 /** Errors for invalid options name the option and its valid values. */
 
 import { expect, test } from "vitest";
+import { checkTls } from "../src/etcd/tls-credentials.ts";
+import { tlsOf } from "../src/etcdctl-variables.ts";
 import { createRaftBackend } from "../src/index.ts";
 
 const possible = { endpoints: ["http://127.0.0.1:9"], prefix: "test" };
@@ -83,4 +85,16 @@ test("a member's options are validated too", async () => {
   const node = { nodeId: 1, logDir: "/dev/null/nowhere", peers: { 1: "http://127.0.0.1:9" } };
   const opened = openUnchecked({ ...node, reads: "linearisable" });
   await expect(opened).rejects.toThrow(/^reads must be/);
+});
+
+test.for([undefined, "", "false", "0"])(
+  "etcdctl's switch with the value %j keeps verification on",
+  (value) => {
+    const tls = tlsOf({ ETCDCTL_INSECURE_SKIP_TLS_VERIFY: value });
+    expect(checkTls(tls)).toMatchObject({ rejectUnauthorized: true });
+  },
+);
+
+test("a string as skipVerify is refused", () => {
+  expect(() => checkTls({ skipVerify: "false" } as object)).toThrow(TypeError);
 });

@@ -53,6 +53,13 @@ test("a plugin keeps its own parameter tlsServerName", async () => {
   ]);
 });
 
+test("with TLS, the client is told to verify the certificate for the server's name", async () => {
+  const connect = vi.fn<SqlSystem["connect"]>().mockRejectedValue(new Error("refused"));
+  const location = parse("db://a@host/d?tls&tlsServerName=primary", { connect });
+  await expect(location.open(options)).rejects.toMatchObject({ code: "unavailable" });
+  expect(connect.mock.lastCall?.[0].tls).toEqual({ host: "primary", rejectUnauthorized: true });
+});
+
 test("all addresses of a store have one key, without secrets", () => {
   expect(parse("db://a:secret@HOST:7/d?store=default&tls").key).toBe(parse("db://b@host/d").key);
   expect(parse("db://a@host/d?store=Default").key).not.toBe(parse("db://a@host/d").key);
