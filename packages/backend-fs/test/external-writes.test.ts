@@ -281,3 +281,12 @@ test(
     }
   },
 );
+
+test("a new file whose reference has a traversal is damage, and not a resource", async () => {
+  const root = join(makeDirectory(), "store");
+  const backend = await openExternal(root);
+  putFile(root, "../a", "foreign", "a");
+  await eventually(() => {
+    expect(backend.diagnostics().counts).toMatchObject({ resources: 0, damaged: 1 });
+  });
+});

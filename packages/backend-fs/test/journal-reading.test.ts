@@ -60,6 +60,7 @@ test.each([
   const root = await leftBehind({ 1: segment });
   expect((await failureOf(openOver(root, directOperations))).code).toBe("corrupt");
   expect(readdirSync(join(root, "_journal"))).toEqual(["1"]);
+  expect(readdirSync(join(root, ".."))).toEqual(["store"]);
 });
 
 test("a last append that lacks its beginning is torn, wherever its data ends", () => {

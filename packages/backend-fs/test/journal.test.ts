@@ -68,7 +68,8 @@ function segmentOf(...changes: readonly Change[]): Buffer {
 
 /** A closed store with the resource `old` and these journal segments. */
 async function leftBehind(...segments: readonly Uint8Array[]): Promise<string> {
-  const root = makeDirectory();
+  // A path that leads out of this root stays inside the test's directory.
+  const root = join(makeDirectory(), "parent/store");
   const backend = await open(root);
   await backend.apply("yaml", podManifest("old"));
   await backend.close();
@@ -236,7 +237,10 @@ describe("a leftover journal", () => {
 
   test("whose last record points outside the root fails the open", async () => {
     const root = await leftBehind(segmentOf(putting("b"), { removes: ["../../x.envelope"] }));
+    const outside = join(root, "../../x.envelope");
+    writeFileSync(outside, "kept");
     expect((await failureOf(open(root))).code).toBe("corrupt");
+    expect(readFileSync(outside, "utf8")).toBe("kept");
   });
 
   test("removes each segment durably before the next", async () => {

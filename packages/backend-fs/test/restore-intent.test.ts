@@ -26,7 +26,8 @@ import {
 
 /** A closed store with one resource, and a restore directory with one staged file. */
 async function interruptedStore(intent?: string): Promise<string> {
-  const root = makeDirectory();
+  // A path that leads out of this root stays inside the test's directory.
+  const root = join(makeDirectory(), "parent/store");
   const backend = await open(root);
   await backend.apply("yaml", podManifest("old"));
   await backend.close();
@@ -89,6 +90,8 @@ describe("an interrupted restore", () => {
     expect(failure.code).toBe("corrupt");
     expect(failure.message).toContain(join(root, "_restore"));
     expect(readFileSync(join(root, "_restore/intent.json"), "utf8")).toBe(intent);
+    expect(readdirSync(join(root, ".."))).toEqual(["store"]);
+    expect(readdirSync(join(root, "../.."))).toEqual(["parent"]);
     expect(existsSync(join(root, "Pod/default/old.envelope"))).toBe(true);
   });
 
