@@ -84,6 +84,9 @@ test("records with passwords still open, and lose them at the next change", asyn
 test("forget accepts what the error prints, even if a password is also a name", async () => {
   const { root, run, file, get } = await mixOf("db:pwd=Hunter22;db=vault", "db:pwd=vault;db=p2");
   rmSync(join(root, "vault"), { recursive: true });
+  const { stdout } = await run("doctor", file);
+  expect(stdout).toContain("engenho forget");
+  expect(stdout).not.toContain("vault");
   const [, printed = ""] = /engenho forget \S+ '(.*?)'/.exec((await get()).stderr) ?? [];
   expect(await run("forget", file, printed)).toMatchObject({ status: 0 });
   expect((await get()).stdout).toBe("configmap/settings");

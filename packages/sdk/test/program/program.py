@@ -39,6 +39,8 @@ for line in sys.stdin:
         reply["result"] = {"protocol": protocol, "name": "test", "capabilities": capabilities, "methods": methods, "pollMs": 20 if mode == "drops a write" else 10**9}
         if mode == "exits":
             sys.exit("cannot import psycopg")
+        if mode.startswith("exits://"):
+            sys.exit(f"cannot reach {mode}")
         if mode == "prints":
             print("connecting...", flush=True)
         if mode == "unknown id":

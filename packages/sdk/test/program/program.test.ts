@@ -157,3 +157,7 @@ test("errors of the program lose the address's password", async () => {
   await using store = await open("db://app:hunter2@host");
   await expect(store.apply("json", configMap("a"))).rejects.toThrow("cannot reach db://***@host");
 });
+
+test("the stderr of a program that exits loses the address's password", async () => {
+  await expect(open("exits://app:hunter2@host")).rejects.toThrow("cannot reach exits://***@host");
+});
