@@ -81,7 +81,9 @@ test("with --address, stores are copied and destroyed through the program", asyn
   mkdirSync(server);
   const args = [
     "--address",
-    `db://${server}/{store}`,
+    `db://${server}/{store}?password=hunter2`,
+    "--report",
+    ".",
     "--filter",
     "/CORE-10[02]|DUR-001/",
     "--workers",
@@ -90,6 +92,9 @@ test("with --address, stores are copied and destroyed through the program", asyn
   const { code, output } = await conformance(directory, "--exec", command, ...args);
   expect(code, output).toBe(0);
   expect(readdirSync(server)).toEqual([]);
+  const report = readFileSync(join(directory, "conformance.json"), "utf8");
+  expect(report).toContain("password=***");
+  expect(output + report).not.toContain("hunter2");
 });
 
 test("passwords in the command stay out of the output and the report", async () => {

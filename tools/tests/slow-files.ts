@@ -87,6 +87,7 @@ const namesByFolder: Readonly<Record<string, readonly string[]>> = {
     "object-plugins",
     "odd-capabilities",
     "overload",
+    "passwords",
     "processes",
     "racing-opens",
     "relay",

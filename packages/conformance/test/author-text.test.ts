@@ -12,7 +12,7 @@ import fc from "fast-check";
 import { afterEach, expect, test } from "vitest";
 import { protectAddress } from "@engenho/sdk/internal";
 import { applyNamed } from "../src/checks/fixtures/apply-manifests.ts";
-import { assertResolves } from "../src/checks/assertions.ts";
+import { assertResolves, show } from "../src/checks/assertions.ts";
 import { createPaint } from "../src/cli/paint.ts";
 import { createProgress } from "../src/cli/progress.ts";
 import { summaryLines } from "../src/cli/summary.ts";
@@ -162,6 +162,19 @@ test("a connection string's secret is in no name, command or message", () => {
     }),
     { seed },
   );
+});
+
+test("a subject that is named after its address shows no password", async () => {
+  const name = "mine://app:opensesame7@host/db";
+  const outputs = await outputsOf({ ...(await throwing(new Error("no"), "driver", name)), name });
+  expect(outputs["terminal"]).toContain("mine://***@host/db");
+  for (const [file, output] of Object.entries(outputs))
+    expect(output, file).not.toContain("sesame");
+});
+
+test("a long value is masked before an assertion cuts it", () => {
+  protectAddress("mine://app:opensesame7@host");
+  expect(show("opensesame7 ".repeat(100))).not.toContain("open");
 });
 
 test("no cut leaves a part of a password", () => {
