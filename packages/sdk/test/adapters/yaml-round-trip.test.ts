@@ -16,6 +16,10 @@ describe("writeYaml", () => {
     );
   });
 
+  test.each(["0O17", "-0O17", "0X1F", "0B11"])("the string %s does not become a number", (item) => {
+    expect(readYaml(writeYaml([item]))).toEqual([item]);
+  });
+
   test("keeps the order of keys", () => {
     const manifest = new Map([
       ["b", null],
