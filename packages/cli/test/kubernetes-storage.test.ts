@@ -95,7 +95,7 @@ const names = [...listing.matchAll(/^name: (\w+)$/gm)].map(([, name = ""]) => na
 
 describe.skipIf(program === undefined)("Kubernetes' storage tests", () => {
   test("are all there", () => {
-    expect(names).toHaveLength(54);
+    expect(names).toHaveLength(57);
   });
 
   // This one makes many writes in turn, to test pages that the face serves from its own memory.

@@ -46,7 +46,7 @@ for (const version of isSoak ? ["34.1.0", "37.0.3"] : ["37.0.3"]) {
 }
 
 const packages = [
-  { path: "pkg/client", specs: 295 },
+  { path: "pkg/client", specs: 312 },
   { path: "pkg/cache", specs: 276 },
   { path: "pkg/controller/controllerutil", specs: 60 },
 ];

@@ -27,13 +27,10 @@ import (
 	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/apiserver/pkg/apis/example"
 	examplev1 "k8s.io/apiserver/pkg/apis/example/v1"
-	"k8s.io/apiserver/pkg/features"
 	"k8s.io/apiserver/pkg/storage"
 	"k8s.io/apiserver/pkg/storage/etcd3"
 	suite "k8s.io/apiserver/pkg/storage/testing"
 	"k8s.io/apiserver/pkg/storage/value"
-	"k8s.io/apiserver/pkg/util/feature"
-	featuretesting "k8s.io/component-base/featuregate/testing"
 	"k8s.io/utils/clock"
 )
 
@@ -68,6 +65,12 @@ type corruptTransformer struct{ value.Transformer }
 
 func (corruptTransformer) TransformFromStorage(context.Context, []byte, value.Context) ([]byte, bool, error) {
 	return nil, false, errors.New("the test has made this value unreadable")
+}
+
+// corruption returns the error of a corrupt object, whose type is private to the store.
+func corruption(ctx context.Context) error {
+	_, _, err := etcd3.WithCorruptObjErrorHandlingTransformer(corruptTransformer{}).TransformFromStorage(ctx, nil, nil)
+	return err
 }
 
 // subject is kube-apiserver's etcd store, with the hooks that the tests need.
@@ -125,8 +128,16 @@ func (s *subject) UpdatePrefixTransformer(modify suite.PrefixTransformerModifier
 	return s.transformer.replace(modify(&clone))
 }
 
-func (s *subject) CorruptTransformer() func() {
-	return s.transformer.replace(etcd3.WithCorruptObjErrorHandlingTransformer(corruptTransformer{s.original}))
+func (s *subject) UpdateTransformer(modify suite.TransformerModifier) func() {
+	return s.transformer.replace(modify(s.original))
+}
+
+func (s *subject) setUnreadable(isUnreadable bool) {
+	if isUnreadable {
+		s.transformer.replace(corruptTransformer{s.original})
+	} else {
+		s.transformer.replace(s.original)
+	}
 }
 
 func (s *subject) checkStored(ctx context.Context, t *testing.T, key string) {
@@ -189,6 +200,8 @@ func paged(run func(context.Context, *testing.T, storage.Interface, suite.CallsV
 	return func(ctx context.Context, t *testing.T, s *subject) { run(ctx, t, s, nil) }
 }
 
+// The two tests of error aggregation are left out. They check how kube-apiserver reports its own
+// decoding errors, which does not depend on the server.
 var tests = map[string]test{
 	"ClusterScopedWatch": plain(suite.RunTestClusterScopedWatch),
 	"CompactRevision": func(ctx context.Context, t *testing.T, s *subject) {
@@ -201,13 +214,22 @@ var tests = map[string]test{
 	"Create": func(ctx context.Context, t *testing.T, s *subject) {
 		suite.RunTestCreate(ctx, t, s, s.checkStored)
 	},
-	"CreateWithKeyExist":                  plain(suite.RunTestCreateWithKeyExist),
-	"CreateWithTTL":                       plain(suite.RunTestCreateWithTTL),
-	"DelayedWatchDelivery":                plain(suite.RunTestDelayedWatchDelivery),
-	"DeleteTriggerWatch":                  plain(suite.RunTestDeleteTriggerWatch),
-	"DeleteWithConflict":                  plain(suite.RunTestDeleteWithConflict),
-	"DeleteWithSuggestion":                plain(suite.RunTestDeleteWithSuggestion),
-	"DeleteWithSuggestionAndConflict":     plain(suite.RunTestDeleteWithSuggestionAndConflict),
+	"CreateWithKeyExist":   plain(suite.RunTestCreateWithKeyExist),
+	"CreateWithTTL":        plain(suite.RunTestCreateWithTTL),
+	"DelayedWatchDelivery": plain(suite.RunTestDelayedWatchDelivery),
+	"DeleteExpectedTransformOrDecodeError": func(ctx context.Context, t *testing.T, s *subject) {
+		suite.RunTestDeleteExpectedTransformOrDecodeError(ctx, t, s, s.setUnreadable)
+	},
+	"DeleteTriggerWatch": plain(suite.RunTestDeleteTriggerWatch),
+	"DeleteWithConflict": plain(suite.RunTestDeleteWithConflict),
+	"DeleteWithConflictAndMissingExpectedTransformOrDecodeError": func(ctx context.Context, t *testing.T, s *subject) {
+		suite.RunTestDeleteWithConflictAndMissingExpectedTransformOrDecodeError(ctx, t, s, s.setUnreadable)
+	},
+	"DeleteWithSuggestion":            plain(suite.RunTestDeleteWithSuggestion),
+	"DeleteWithSuggestionAndConflict": plain(suite.RunTestDeleteWithSuggestionAndConflict),
+	"DeleteWithSuggestionAndMissingExpectedTransformOrDecodeError": func(ctx context.Context, t *testing.T, s *subject) {
+		suite.RunTestDeleteWithSuggestionAndMissingExpectedTransformOrDecodeError(ctx, t, s)
+	},
 	"DeleteWithSuggestionOfDeletedObject": plain(suite.RunTestDeleteWithSuggestionOfDeletedObject),
 	"Get":                                 plain(suite.RunTestGet),
 	"GetListNonRecursive": func(ctx context.Context, t *testing.T, s *subject) {
@@ -262,8 +284,7 @@ var tests = map[string]test{
 	"WatchSemanticInitialEventsExtended": plain(suite.RunWatchSemanticInitialEventsExtended),
 	"WatchSemantics":                     plain(suite.RunWatchSemantics),
 	"WatchWithUnsafeDelete": func(ctx context.Context, t *testing.T, s *subject) {
-		featuretesting.SetFeatureGateDuringTest(t, feature.DefaultFeatureGate, features.AllowUnsafeMalformedObjectDeletion, true)
-		suite.RunTestWatchWithUnsafeDelete(ctx, t, s)
+		suite.RunTestWatchWithUnsafeDelete(ctx, t, s, corruption(ctx))
 	},
 	"WatcherTimeout": plain(suite.RunTestWatcherTimeout),
 }
