@@ -11,8 +11,6 @@ export interface GoType {
    * an `omitempty` field.
    */
   readonly fields: readonly string[];
-  /** The types of its fields. */
-  readonly references: readonly string[];
   /** Whether server-side apply treats the struct as a single value. */
   readonly isAtomic: boolean;
 }
@@ -25,10 +23,17 @@ const special: Readonly<Record<string, string>> = {
   "meta.Time": "time",
   "meta.MicroTime": "microTime",
   "meta.FieldsV1": "fieldsV1",
+  "types.UID": "string",
+  "types.NodeName": "string",
   "[]byte": "bytes",
   float64: "double",
 };
 const scalars = new Set(["string", "bool", "int32", "int64"]);
+
+/** Whether the type has no fields to describe. */
+export function isLeaf(type: string): boolean {
+  return scalars.has(type) || Object.values(special).includes(type);
+}
 
 /** The structs of the package, by names such as `core.v1.Pod`. */
 export function readPackage(directory: string, name: string): ReadonlyMap<string, GoType> {
@@ -47,7 +52,7 @@ export function readPackage(directory: string, name: string): ReadonlyMap<string
   const structs = /((?:^\/\/.*\n)*)^type (\w+) struct \{\n([\s\S]*?)^\}/gm;
   for (const [, comment = "", type = "", body = ""] of source.matchAll(structs)) {
     const isAtomic = comment.includes("+structType=atomic");
-    found.set(`${name}.${type}`, { ...readStruct(body, resolve), isAtomic });
+    found.set(`${name}.${type}`, { fields: readFields(body, resolve), isAtomic });
   }
   return found;
 }
@@ -89,17 +94,12 @@ function resolver(source: string, name: string): (type: string) => string {
       member === undefined
         ? `${name}.${type}`
         : `${imports.get(packageName) ?? packageName}.${member}`;
-    if (full === "types.UID") return "string";
     return special[full] ?? full;
   };
 }
 
-function readStruct(
-  body: string,
-  resolve: (type: string) => string,
-): Pick<GoType, "fields" | "references"> {
+function readFields(body: string, resolve: (type: string) => string): readonly string[] {
   const fields: string[] = [];
-  const references: string[] = [];
   let comments: string[] = [];
   for (const line of body.split("\n")) {
     if (line.trimStart().startsWith("//")) {
@@ -115,11 +115,10 @@ function readStruct(
       const pointer = goType.startsWith("*") ? "*" : isOmitted ? "?" : "";
       const merging = mergingOf(comments, tags);
       fields.push(`${number}:${field}:${pointer}${type}${merging}`);
-      references.push(type.replaceAll(/[[\]{}]/g, ""));
     }
     if (line.trim() !== "") comments = [];
   }
-  return { fields, references };
+  return fields;
 }
 
 /** The merge rules of a field, as `:mergeKey:ownedBy`. */
