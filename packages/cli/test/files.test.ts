@@ -122,6 +122,7 @@ test.each([
   ["autoscaling/v2beta2", "HorizontalPodAutoscaler", "autoscaling/v2 or autoscaling/v1"],
   ["v1", "Configmap", "use kind ConfigMap"],
   ["policy/v1beta1", "PodSecurityPolicy", "Kubernetes has removed"],
+  ["scheduling.k8s.io/v1", "Novelty", "from a newer Kubernetes"],
   ["serving.knative.dev/v1", "Service", "apply its CustomResourceDefinition first"],
 ])("%s %s is rejected with the fix", async (apiVersion, kind, fix) => {
   const text = JSON.stringify({ apiVersion, kind, metadata: { name: "one" } });

@@ -49,6 +49,7 @@ const parts: Readonly<Record<string, JsonObject>> = {
   ReplicaSet: empty,
   ReplicationController: empty,
   ResourceQuota: empty,
+  CSINode: empty,
 };
 
 /** The `spec` and `status` to show if the manifest has none. */

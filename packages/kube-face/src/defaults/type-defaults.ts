@@ -63,7 +63,7 @@ const fixed: Readonly<Record<string, JsonObject>> = {
   },
   "apps.v1.DeploymentStrategy": { type: "RollingUpdate" },
   "apps.v1.RollingUpdateDeployment": { maxSurge: "25%", maxUnavailable: "25%" },
-  "apps.v1.RollingUpdateStatefulSetStrategy": { partition: 0 },
+  "apps.v1.RollingUpdateStatefulSetStrategy": { partition: 0, maxUnavailable: 1 },
   "apps.v1.RollingUpdateDaemonSet": { maxSurge: 0, maxUnavailable: 1 },
   "apps.v1.StatefulSetSpec": {
     replicas: 1,
@@ -128,16 +128,32 @@ const fixed: Readonly<Record<string, JsonObject>> = {
   "autoscaling.v2.HPAScalingRules": { selectPolicy: "Max" },
   "networking.v1.NetworkPolicyPort": { protocol: "TCP" },
   "storage.v1.StorageClass": { reclaimPolicy: "Delete", volumeBindingMode: "Immediate" },
+  "storage.v1.CSIDriverSpec": {
+    attachRequired: true,
+    fsGroupPolicy: "ReadWriteOnceWithFSType",
+    podInfoOnMount: false,
+    preventPodSchedulingIfMissing: false,
+    requiresRepublish: false,
+    seLinuxMount: false,
+    storageCapacity: false,
+    volumeLifecycleModes: ["Persistent"],
+  },
   "rbac.v1.RoleRef": { apiGroup: "rbac.authorization.k8s.io" },
   "admissionregistration.v1.ValidatingWebhook": webhook(),
   "admissionregistration.v1.MutatingWebhook": { ...webhook(), reinvocationPolicy: "Never" },
+  "admissionregistration.v1.MutatingAdmissionPolicySpec": { failurePolicy: "Fail" },
+  "admissionregistration.v1.MatchResources": matching(),
+  "admissionregistration.v1.NamedRuleWithOperations": { scope: "*" },
   "admissionregistration.v1.RuleWithOperations": { scope: "*" },
   "admissionregistration.v1.ServiceReference": { port: 443 },
 };
 
+function matching(): JsonObject {
+  return { matchPolicy: "Equivalent", namespaceSelector: {}, objectSelector: {} };
+}
+
 function webhook(): JsonObject {
-  const selectors = { namespaceSelector: {}, objectSelector: {} };
-  return { failurePolicy: "Fail", matchPolicy: "Equivalent", timeoutSeconds: 10, ...selectors };
+  return { failurePolicy: "Fail", timeoutSeconds: 10, ...matching() };
 }
 
 const computed: Readonly<Record<string, Computed>> = {

@@ -3,7 +3,7 @@
  * the answer.
  */
 
-import { builtInKinds } from "../kinds/built-in-kinds.ts";
+import { reservedKinds } from "../kinds/built-in-kinds.ts";
 import { apiVersionOf, isStored, type Kind, qualifiedName } from "../kinds/kind.ts";
 import { definitionKind, namespaceKind, type ObjectStore } from "../resources/object-store.ts";
 import { ApiError, unknownPath } from "./api-error.ts";
@@ -21,7 +21,7 @@ export async function resolveTarget(
     // Each step costs more than the one before: a fixed list, the cached definitions, then the
     // backend.
     const target =
-      targetOf(path, builtInKinds) ??
+      targetOf(path, reservedKinds) ??
       targetOf(path, await store.kinds()) ??
       targetOf(path, await store.discover());
     if (target === undefined) throw unknownResource(path, await store.kinds());

@@ -16,6 +16,11 @@ export interface Kind {
   readonly hasScale: boolean;
   /** The API verbs that the kind supports. */
   readonly verbs: readonly string[];
+  /**
+   * Whether this built-in kind gives way to another with the same {@link storeKind}. Set for the
+   * kinds that an earlier release lacked, because that release let a definition take the name.
+   */
+  readonly yields?: boolean;
   /** This version's entry in the CustomResourceDefinition; undefined for a built-in kind. */
   readonly custom?: JsonObject;
   /** The stored CustomResourceDefinition that declares the kind. */

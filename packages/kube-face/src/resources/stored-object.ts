@@ -28,13 +28,14 @@ const groupsWithGeneration = new Set([
   "admissionregistration.k8s.io",
   "apiextensions.k8s.io",
   "apps",
+  "autoscaling",
   "batch",
   "flowcontrol.apiserver.k8s.io",
   "networking.k8s.io",
   "policy",
   "scheduling.k8s.io",
 ]);
-const kindsWithGeneration = new Set(["Pod", "ReplicationController"]);
+const kindsWithGeneration = new Set(["DeviceTaintRule", "Pod", "ReplicationController"]);
 
 /** The metadata that only the server sets. */
 export const serverMetadataFields: readonly string[] = [

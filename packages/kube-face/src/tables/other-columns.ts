@@ -1,5 +1,6 @@
 /** Table columns for configuration, storage, RBAC and cluster kinds. */
 
+import { isEstablished } from "../kinds/established.ts";
 import { ageOf } from "../values/age.ts";
 import { type Json, type JsonObject, plainText } from "../values/json.ts";
 import { at, listAt, objectAt, textAt } from "../values/read.ts";
@@ -99,6 +100,20 @@ function info(field: string): Column["cell"] {
   return (node) => textAt(node, "status", "nodeInfo", field) ?? "<unknown>";
 }
 
+function kernelVersion(node: JsonObject): string {
+  const version = plainText(info("kernelVersion")(node));
+  const architecture = textAt(node, "status", "nodeInfo", "architecture");
+  return architecture === undefined ? version : `${version} (${architecture})`;
+}
+
+function servedVersions(definition: JsonObject): string {
+  return listAt(definition, "spec", "versions")
+    .filter((one) => at(one, "served") !== false)
+    .map((one) => `${textAt(one, "name")}${at(one, "storage") === true ? "(storage)" : ""}`)
+    .toSorted()
+    .join(",");
+}
+
 function eventTime(event: JsonObject, ...fields: readonly string[]): string {
   const known = fields.flatMap((field) => textAt(event, field) ?? []);
   return ageOf(known[0]);
@@ -184,7 +199,17 @@ export const otherColumns: Readonly<Record<string, readonly Column[]>> = {
   ClusterRoleBinding: bindingColumns,
   Role: [createdAt],
   ClusterRole: [createdAt],
-  CustomResourceDefinition: [createdAt],
+  CustomResourceDefinition: [
+    column("Scope", valueAt("spec", "scope")()),
+    column("Versions", servedVersions),
+    createdAt,
+    wide("Group", valueAt("spec", "group")()),
+    wide("Kind", valueAt("spec", "names", "kind")()),
+    wide("ShortNames", (one) =>
+      listAt(one, "spec", "names", "shortNames").map(plainText).join(","),
+    ),
+    wide("Established", isEstablished),
+  ],
   LimitRange: [createdAt],
   HorizontalPodAutoscaler: [
     column("Reference", (object) => {
@@ -238,7 +263,7 @@ export const otherColumns: Readonly<Record<string, readonly Column[]>> = {
     wide("Internal-IP", nodeAddress("InternalIP")),
     wide("External-IP", nodeAddress("ExternalIP")),
     wide("OS-Image", info("osImage")),
-    wide("Kernel-Version", info("kernelVersion")),
+    wide("Kernel-Version", kernelVersion),
     wide("Container-Runtime", info("containerRuntimeVersion")),
   ],
 };

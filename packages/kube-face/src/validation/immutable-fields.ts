@@ -2,7 +2,7 @@
 
 import type { InvalidField } from "../http/api-error.ts";
 import { isSame, type Json, type JsonObject, omit } from "../values/json.ts";
-import { at, objectAt, textAt } from "../values/read.ts";
+import { at, listAt, objectAt, textAt } from "../values/read.ts";
 import { checkPodUpdate } from "./pod-update.ts";
 import { forbiddenField } from "./problems.ts";
 
@@ -19,7 +19,14 @@ const checkJobUpdate: UpdateCheck = (job, before) => {
   const isSuspended = at(before, "spec", "suspend") === true;
   const fixedTemplate = (object: JsonObject): Json => {
     const template = objectAt(object, "spec", "template");
-    return isSuspended ? omit(objectAt(template, "spec"), ...placementFields) : template;
+    if (!isSuspended) return template;
+    const withoutResources = (field: string): Json =>
+      listAt(template, "spec", field).map((container) => omit(objectAt(container), "resources"));
+    return {
+      ...omit(objectAt(template, "spec"), ...placementFields),
+      containers: withoutResources("containers"),
+      initContainers: withoutResources("initContainers"),
+    };
   };
   const fixed = ["selector", "completionMode"];
   if (at(job, "spec", "completionMode") !== "Indexed") fixed.push("completions");

@@ -154,9 +154,9 @@ const checkClaim: Check = (claim) => [
 ];
 
 const ruleFields = Object.entries({
-  verbs: "verbs must contain at least one value",
   apiGroups: "resource rules must supply at least one api group",
   resources: "resource rules must supply at least one resource",
+  verbs: "",
 });
 
 const checkRole: Check = (role) =>
@@ -181,10 +181,7 @@ const checkBudget: Check = (budget) => {
   return [...problems, invalidValue("spec", { minAvailable, maxUnavailable }, detail)];
 };
 
-const checkBinding: Check = (binding, before) =>
-  before === undefined || isSame(before["roleRef"], binding["roleRef"])
-    ? []
-    : [invalidValue("roleRef", binding["roleRef"] ?? null, "cannot change roleRef")];
+const checkBinding: Check = (binding, before) => checkImmutable(binding, before, "roleRef");
 
 const checks: Readonly<Record<string, Check>> = {
   ...workloadChecks,

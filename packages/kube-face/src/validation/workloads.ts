@@ -1,7 +1,7 @@
 /** Checks the kinds that run Pods. */
 
 import type { InvalidField } from "../http/api-error.ts";
-import { isSame, type JsonObject, omit, plainText } from "../values/json.ts";
+import { type JsonObject, plainText } from "../values/json.ts";
 import { at, listAt, objectAt, textAt } from "../values/read.ts";
 import { checkLabelSelector, selects } from "./label-selector.ts";
 import { checkLabels } from "./names.ts";
@@ -91,24 +91,13 @@ function checkSchedule(schedule: string | undefined): readonly InvalidField[] {
   return [invalidValue("spec.schedule", schedule, detail)];
 }
 
-const checkStatefulSet: Check = (set, before) => {
-  const mutable = [
-    "replicas",
-    "ordinals",
-    "template",
-    "updateStrategy",
-    "revisionHistoryLimit",
-    "persistentVolumeClaimRetentionPolicy",
-  ];
-  const fixedPart = (one: JsonObject): JsonObject =>
-    omit(objectAt(one, "spec"), ...mutable, "minReadySeconds");
-  const detail = `updates to statefulset spec for fields other than '${mutable.join("', '")}' and 'minReadySeconds' are forbidden`;
-  return [
-    ...checkWorkload(set, undefined),
-    ...checkSetStrategy(objectAt(set, "spec", "updateStrategy")),
-    ...(isSame(fixedPart(set), fixedPart(before ?? set)) ? [] : [forbiddenField("spec", detail)]),
-  ];
-};
+const checkStatefulSet: Check = (set, before) => [
+  ...checkWorkload(set, before),
+  ...checkSetStrategy(objectAt(set, "spec", "updateStrategy")),
+  ...checkImmutable(set, before, "spec.volumeClaimTemplates"),
+  ...checkImmutable(set, before, "spec.serviceName"),
+  ...checkImmutable(set, before, "spec.podManagementPolicy"),
+];
 
 function checkSetStrategy({ type, rollingUpdate }: JsonObject): readonly InvalidField[] {
   const path = "spec.updateStrategy";

@@ -68,7 +68,7 @@ describe.skipIf(!client || !server || !store)("kubectl on a face", () => {
   test.each([
     { script: "commands.txt", alike: 81, namespace: "shop", openStores: everyStore },
     { script: "everyday.txt", alike: 118, namespace: "team", openStores: fewStores },
-    { script: "changes.txt", alike: 83, namespace: "blog", openStores: fewStores },
+    { script: "changes.txt", alike: 85, namespace: "blog", openStores: fewStores },
   ])(
     "prints the same as on a kube-apiserver for $alike commands of $script",
     { timeout: 600_000 },

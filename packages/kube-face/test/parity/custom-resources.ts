@@ -158,7 +158,7 @@ const cases: Readonly<Record<string, readonly [object, unknown, unknown, string]
   ],
   isbn: [{ ...string, format: "isbn" }, "0-321-75104-3", "0-321-75104-4", "of type isbn"],
   card: [{ ...string, format: "creditcard" }, "4111111111111111", "4111111111111112", "creditcard"],
-  int64: [{ ...integer, format: "int32" }, 2 ** 31, 1e19, "must be of type integer"],
+  int64: [{ ...integer, format: "int64" }, 2 ** 31, 1e19, "must be of type integer"],
   defaultItem: [{ type: "array", items: { ...string, default: "a" } }, [null], [1], "type string"],
   computed: [
     { ...integer, ...rule("self > 0", { messageExpression: "self == 0 ? 'zero' : 'negative'" }) },

@@ -13,9 +13,11 @@ import { Client } from "./client.ts";
 import { customResourceTests } from "./custom-resources.ts";
 import { definitionTests } from "./definitions.ts";
 import { differentialTests } from "./differential.ts";
+import { looserTests } from "./looser.ts";
 import { managedTests } from "./managed.ts";
 import { mistakeTests } from "./mistakes.ts";
 import { patchTests } from "./patches.ts";
+import { recentApiTests } from "./recent-api.ts";
 import { retentionTests } from "./retention.ts";
 import { serviceTests } from "./services.ts";
 import { wireTests } from "./wire.ts";
@@ -55,6 +57,9 @@ for (const [name, client] of Object.entries({ "this server": simulated, "kube-ap
     describe("definitions", () => {
       definitionTests(client);
     });
+    describe("recent additions", () => {
+      recentApiTests(client);
+    });
     describe("Services", () => {
       serviceTests(client);
     });
@@ -69,6 +74,9 @@ for (const [name, client] of Object.entries({ "this server": simulated, "kube-ap
 
 describe.skipIf(!plane)("both servers", () => {
   differentialTests(simulated, real);
+});
+describe.skipIf(!plane)("looser than a cluster", () => {
+  looserTests(simulated, real);
 });
 describe.skipIf(!plane)("in front of a cluster", () => {
   managedTests(plane?.kubeconfig ?? "", real);

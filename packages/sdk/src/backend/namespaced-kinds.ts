@@ -1,4 +1,7 @@
-/** The built-in namespaced kinds that Kubernetes 1.35 stores, in API group order. */
+/**
+ * The built-in namespaced kinds that Kubernetes 1.35 stores, in API group order. Add no later ones:
+ * the list decides the keys of stored manifests, and custom kinds have names such as `PodGroup`.
+ */
 
 export const namespacedKinds: ReadonlySet<string> = new Set([
   "ConfigMap",
