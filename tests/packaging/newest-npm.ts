@@ -1,0 +1,16 @@
+/** The newest npm. By default it refuses what older ones allow, such as a git URL. */
+
+import { renameSync } from "node:fs";
+import { join } from "node:path";
+import { npmInstall } from "../../tools/run/npm-install.mjs";
+
+const version = "12.2.3";
+
+/** Downloads it into the directory, and returns the path of its script. */
+export function fetchNewestNpm(directory: string): string {
+  const target = join(directory, "npm");
+  npmInstall({ dependencies: { npm: version } }, directory, (modules) =>
+    renameSync(join(modules, "npm"), target),
+  );
+  return join(target, "bin/npm-cli.js");
+}
