@@ -219,8 +219,8 @@ function definitionDefaults(definition: JsonObject): JsonObject {
   return {
     ...definition,
     spec: {
-      conversion: { strategy: "None" },
       ...spec,
+      conversion: spec["conversion"] ?? { strategy: "None" },
       names,
     },
   };

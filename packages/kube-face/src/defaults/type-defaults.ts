@@ -241,9 +241,6 @@ function isStatusCondition(type: string): boolean {
 export function withTypeDefaults(object: JsonObject, type: string): JsonObject {
   if (type === "core.v1.LimitRangeItem") return withLimits(object);
   if (type === "core.v1.EphemeralContainer") return withTypeDefaults(object, "core.v1.Container");
-  // Typed clients send 0 for a port that was not set.
-  if (type === "core.v1.ServicePort" && object["targetPort"] === 0)
-    return withTypeDefaults(omit(object, "targetPort"), type);
   if (
     type === "core.v1.ServiceSpec" &&
     object["sessionAffinity"] !== "ClientIP" &&

@@ -80,7 +80,9 @@ export function pinChangedDefaults(
     return mapValues(desired, (value, name) => {
       const kept = at(stripped, name);
       const derived = at(redefaulted, name);
-      if (kept !== undefined) return pinChangedDefaults(kept, value, derived);
+      // A stored blank stands for the default, as an absent field does.
+      const isOutdatedBlank = kept === "" && value !== "" && value !== derived;
+      if (kept !== undefined && !isOutdatedBlank) return pinChangedDefaults(kept, value, derived);
       // A StatefulSet whose strategy has no stored type would get its `rollingUpdate` back.
       const regainsSettings = "rollingUpdate" in redefaulted && !("rollingUpdate" in desired);
       if (name === "type" && regainsSettings) return value;

@@ -30,6 +30,8 @@ export interface ValidationOptions {
   readonly subresource: string | undefined;
   /** Whether a system runs the object. That system decides which fields can change. */
   readonly isManaged: boolean;
+  /** The object without its defaults. */
+  readonly stored: JsonObject;
 }
 
 /**
@@ -50,7 +52,7 @@ async function validateContent(
   kind: Kind,
   object: JsonObject,
   before: JsonObject | undefined,
-  { subresource, isManaged }: ValidationOptions,
+  { subresource, isManaged, stored }: ValidationOptions,
 ): Promise<Validation> {
   // The code for custom kinds is loaded on first use, to keep start-up short.
   if (kind.custom !== undefined) {
@@ -68,10 +70,17 @@ async function validateContent(
   if (before !== undefined && isSame(contentOf(object), contentOf(before))) {
     return { problems: [], warnings: [] };
   }
-  const problems = newProblems(checks[kind.kind], object, before);
+  const problems = newProblems(checks[kind.kind], object, before).filter(
+    ({ field }) => !isBlankRestartPolicy(stored, field),
+  );
   if (before === undefined || isManaged) return { problems, warnings: [] };
   const changes = updateChecks[kind.kind]?.(object, before, subresource) ?? [];
   return { problems: [...problems, ...changes], warnings: [] };
+}
+
+/** A Job may not have the default policy, but earlier releases accepted a blank one. */
+function isBlankRestartPolicy(stored: JsonObject, field: string): boolean {
+  return field.endsWith(".restartPolicy") && at(stored, ...field.split(".")) === "";
 }
 
 /**

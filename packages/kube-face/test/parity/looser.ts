@@ -28,6 +28,15 @@ export function looserTests(simulated: Client, real: Client): void {
     expect(statuses).toEqual({ here: 201, cluster: 400 });
   });
 
+  test.each(["jobs", "cronjobs"])("a blank restartPolicy in %s", async (plural) => {
+    const job = { template: { spec: { ...podSpec(), restartPolicy: "" } } };
+    const spec = plural === "jobs" ? job : { schedule: "@daily", jobTemplate: { spec: job } };
+    const object = { metadata: { name: uniqueName("job") }, spec };
+    const path = `/apis/batch/v1/namespaces/default/${plural}`;
+    const statuses = await statusesOf((client) => client.send("POST", path, object));
+    expect(statuses).toEqual({ here: 201, cluster: 422 });
+  });
+
   test("a custom field that exceeds its format int32", async () => {
     const schema = { type: "integer", format: "int32" };
     const statuses = await statusesOf((client) => createCustom(client, schema, 2 ** 31));

@@ -8,6 +8,7 @@ import { etcd, kubeApiserver, serverForTests, startControlPlane } from "@engenho
 import { afterAll, describe } from "vitest";
 import { createKubeFace } from "../../src/index.ts";
 import { applyTests } from "./apply.ts";
+import { blankTests } from "./blanks.ts";
 import { celFunctionTests } from "./cel-functions.ts";
 import { Client } from "./client.ts";
 import { customResourceTests } from "./custom-resources.ts";
@@ -59,6 +60,9 @@ for (const [name, client] of Object.entries({ "this server": simulated, "kube-ap
     });
     describe("recent additions", () => {
       recentApiTests(client);
+    });
+    describe("blank fields", () => {
+      blankTests(client);
     });
     describe("Services", () => {
       serviceTests(client);
