@@ -28,6 +28,14 @@ test("an apply of an unchanged manifest writes nothing, even if its notation is 
   expect((await client.apply(`${deployments}/web`, "a", web)).body).toEqual(first.body);
 });
 
+test("a port with a blank protocol is not added again by the next apply", async () => {
+  const client = new Client((await serve()).face);
+  const web = deployment("web", {}, { ports: [{ containerPort: 80, protocol: "" }] });
+  const first = await client.apply(`${deployments}/web`, "a", web);
+  expect(first.status).toBe(201);
+  expect((await client.apply(`${deployments}/web`, "a", web)).body).toEqual(first.body);
+});
+
 test("an object that was written to the store directly can be applied to without force", async () => {
   const { face, store } = await serve();
   await store.apply("json", manifest(configMap("a", { n: "1", kept: "1" })));

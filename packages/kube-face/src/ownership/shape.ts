@@ -4,7 +4,7 @@ import type { Kind } from "../kinds/kind.ts";
 import { schemaOf } from "../schema/custom-schema.ts";
 import { type Field, isAtomicType, jsonFieldsOf, typeName } from "../schema/schema.ts";
 import { canonicalJson, isList, isObject, type Json, plainText } from "../values/json.ts";
-import { at, listAt, objectAt } from "../values/read.ts";
+import { at, listAt, objectAt, textAt } from "../values/read.ts";
 
 /**
  * The merge rules for one position in an object. They come from a built-in type or from a CRD's
@@ -86,10 +86,10 @@ function setStep(item: Json): string {
 
 function keyedStep(
   keys: readonly string[],
-  defaultOf: (key: string) => Json | undefined,
+  valueOf: (item: Json, key: string) => Json | undefined,
 ): (item: Json) => string {
   return (item) => {
-    const values = keys.map((key) => [key, at(item, key) ?? defaultOf(key)]);
+    const values = keys.map((key) => [key, valueOf(item, key)]);
     return `k:${canonicalJson(Object.fromEntries(values))}`;
   };
 }
@@ -139,7 +139,9 @@ function fieldShape(field: Field): Shape {
   // `protocol` is the only list key of a built-in type that has a default.
   return {
     ...list,
-    itemStep: keyedStep(ownedBy, (key) => (key === "protocol" ? "TCP" : undefined)),
+    itemStep: keyedStep(ownedBy, (item, key) =>
+      key === "protocol" ? (textAt(item, key) ?? "TCP") : (at(item, key) ?? undefined),
+    ),
   };
 }
 
@@ -171,7 +173,10 @@ function listShape(schema: Json): Shape {
   const keys = listAt(schema, "x-kubernetes-list-map-keys").map(plainText);
   return {
     element: () => schemaShape(at(schema, "items")),
-    itemStep: keyedStep(keys, (key) => at(schema, "items", "properties", key, "default")),
+    itemStep: keyedStep(
+      keys,
+      (item, key) => at(item, key) ?? at(schema, "items", "properties", key, "default"),
+    ),
   };
 }
 
