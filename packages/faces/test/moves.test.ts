@@ -333,26 +333,38 @@ describe("a move of the command", () => {
   });
 });
 
-test("each owner, and the account of a token, arrives before what needs it", async () => {
+test("a move out of a cluster departs from the order of kinds only where data would be lost", async () => {
   from = await memory("from");
   const ownedBy = (kind: string, name: string) => ({ ownerReferences: [{ kind, name }] });
   const annotations = { "kubernetes.io/service-account.name": "account" };
   for (const [apiVersion, kind, metadata] of [
-    ["v1", "ConfigMap", { name: "settings", namespace: "a", ...ownedBy("Widget", "widget") }],
-    ["example.com/v1", "Widget", { name: "widget", namespace: "a", ...ownedBy("Zone", "zone") }],
-    ["example.com/v1", "Zone", { name: "zone" }],
-    ["v1", "Pod", { name: "malformed", namespace: "a", ownerReferences: 7 }],
-    ["v1", "Secret", { name: "token", namespace: "a", annotations }],
-    ["v1", "ServiceAccount", { name: "account", namespace: "a" }],
-  ] as const)
-    await from.apply("json", Buffer.from(JSON.stringify({ apiVersion, kind, metadata })));
-  const arrived: string[] = [];
+    ["example.com/v1", "Area", { name: "area", namespace: undefined }],
+    ["v1", "ConfigMap", { name: "settings", ...ownedBy("Deployment", "web") }],
+    ["apps/v1", "Deployment", { name: "web", ...ownedBy("Area", "area") }],
+    ["v1", "PersistentVolumeClaim", { name: "claim", ...ownedBy("Deployment", "web") }],
+    ["v1", "Pod", { name: "malformed", ownerReferences: 7 }],
+    ["v1", "Secret", { name: "token", annotations }],
+    ["v1", "ServiceAccount", { name: "account" }],
+  ] as const) {
+    const object = { apiVersion, kind, metadata: { namespace: "a", ...metadata } };
+    await from.apply("json", Buffer.from(JSON.stringify(object)));
+  }
+  const copied: string[] = [];
+  const deleted: string[] = [];
   const target = wrapBackend(to, {
     apply(format, body, options) {
-      arrived.push(decodeEnvelope(body).ref.name);
+      copied.push(decodeEnvelope(body).ref.name);
       return to.apply(format, body, options);
     },
   });
-  await mix({ routes: [], otherwise: target, retired: [from] });
-  expect(arrived).toEqual(["zone", "widget", "settings", "malformed", "account", "token"]);
+  const source = wrapBackend(from, {
+    wouldKeep: async () => [],
+    delete(ref, options) {
+      deleted.push(ref.name);
+      return from.delete(ref, options);
+    },
+  });
+  await mix({ routes: [], otherwise: target, retired: [source] });
+  expect(copied).toEqual(["area", "settings", "web", "claim", "malformed", "account", "token"]);
+  expect(deleted).toEqual(["settings", "web", "area", "claim", "malformed", "token", "account"]);
 });

@@ -82,7 +82,7 @@ describe.each(["the command", "mix()"])("with %s", (caller) => {
     test.each([
       ["before", true],
       ["after", true],
-      ["after", false],
+      ["before", false],
     ] as const)(
       "can stop at any write (owners sort %s their dependents; manifests name them: %s)",
       async (order, areNamed) => {
@@ -112,14 +112,17 @@ describe.each(["the command", "mix()"])("with %s", (caller) => {
     );
   });
 
-  test("owners are copied first, and deleted last", async () => {
+  test("an original that is terminating does not hold up the delete that it waits for", async () => {
     const move = await moverOf(caller);
-    await fill(families.after);
-    let written = "";
-    await move(source, "vol:cluster-2", async ({ kind, name }, isDone) => {
-      if (kind === "Secret" && isDone) written += name;
-    });
-    expect([written.slice(0, 4), written.slice(4)]).toEqual(["dcba", "abcd"]);
+    const content = await fill({ a: [], b: [] });
+    const finalizer: OnWrite = async ({ name }, isDone) => {
+      const isDelete = "Secret default/b" in contentAt("vol:shared") && !isDone;
+      if (isDelete && name === "a" && "Secret default/b" in contentAt(source))
+        throw new BackendError("conflict", "the object is being deleted");
+    };
+    await move(source, "vol:shared", finalizer);
+    expect(await move(source, "vol:shared", finalizer)).toBeUndefined();
+    expect([contentAt(source), contentAt("vol:shared")]).toEqual([{}, content]);
   });
 
   test("resources that own each other move", async () => {
@@ -157,11 +160,11 @@ test("a dependent that is edited after its copy is copied again", async () => {
 
 test("nothing is deleted while the copy of a dependent keeps meeting a conflict", async () => {
   const move = await moverOf("the command");
-  const content = await fill(families.after, false);
+  const content = await fill(families.before, false);
   const error = await move(source, "vol:cluster-2", async ({ name }) => {
-    if (name === "a") throw new BackendError("conflict", "it belongs to another store");
+    if (name === "d") throw new BackendError("conflict", "it belongs to another store");
   });
-  expect(error).toContain("Secret default/a cannot be moved");
+  expect(error).toContain("Secret default/d cannot be moved");
   expect(contentAt(source)).toEqual(content);
 });
 

@@ -1,33 +1,70 @@
-/** The order in which a move copies resources. */
+/** The order of a move. It is that of the snapshots, except where a cluster would lose data. */
 
 import { decodeEnvelope, readYaml, type ResourceRef, writeJson } from "@engenho/sdk";
 import type { Misplaced } from "./misplaced.ts";
 
 type Owner = Pick<ResourceRef, "kind" | "name">;
 
+interface Link {
+  readonly owner: Misplaced;
+  readonly dependent: Misplaced;
+}
+
 /** A cluster deletes a token Secret as soon as the account in this annotation is missing. */
 const accountAnnotation = "kubernetes.io/service-account.name";
 
 /**
- * Puts containers first, and each owner before its dependents. A cluster refuses an object without
- * its container, and cannot link a dependent to an owner that has not arrived.
+ * Puts containers first, and a ServiceAccount before its tokens. Other owners keep their places,
+ * because their controllers would replace a missing dependent with a new and empty one.
  */
 export function inCopyOrder(misplaced: readonly Misplaced[]): readonly Misplaced[] {
-  const byName = Map.groupBy(misplaced, ({ full }) => nameOf(full, full.namespace));
-  const ordered = misplaced.filter(({ ref }) => isContainer(ref));
-  const visited = new Set(ordered);
+  const accounts = linksIn(misplaced).filter(({ owner }) => owner.ref.kind === "ServiceAccount");
+  const byDependent = Map.groupBy(accounts, ({ dependent }) => dependent);
+  return sortedAfter(
+    misplaced.toSorted((a, b) => Number(isContainer(b.ref)) - Number(isContainer(a.ref))),
+    (one) => byDependent.get(one)?.map(({ owner }) => owner),
+  );
+}
+
+/**
+ * Puts dependents before their owners. A garbage collector would otherwise edit or delete them
+ * later, even after the move has been taken back. A claim keeps its place, because its delete waits
+ * for its owner's Pods.
+ */
+export function inDeleteOrder(leaving: readonly Misplaced[]): readonly Misplaced[] {
+  const links = linksIn(leaving).filter(
+    ({ dependent }) => dependent.ref.kind !== "PersistentVolumeClaim",
+  );
+  const byOwner = Map.groupBy(links, ({ owner }) => owner);
+  return sortedAfter(leaving, (one) => byOwner.get(one)?.map(({ dependent }) => dependent));
+}
+
+/** Brings forward what must precede each resource. A cycle ends where it was entered. */
+function sortedAfter(
+  misplaced: readonly Misplaced[],
+  predecessorsOf: (one: Misplaced) => readonly Misplaced[] | undefined,
+): readonly Misplaced[] {
+  const sorted: Misplaced[] = [];
+  const visited = new Set<Misplaced>();
   const visit = (one: Misplaced): void => {
     if (visited.has(one)) return;
     visited.add(one);
-    for (const owner of ownersOf(one)) {
-      // An owner is in its dependent's namespace, or is cluster-scoped.
-      const found = byName.get(nameOf(owner, one.full.namespace)) ?? byName.get(nameOf(owner));
-      found?.forEach(visit);
-    }
-    ordered.push(one);
+    predecessorsOf(one)?.forEach(visit);
+    sorted.push(one);
   };
   misplaced.forEach(visit);
-  return ordered;
+  return sorted;
+}
+
+function linksIn(misplaced: readonly Misplaced[]): readonly Link[] {
+  const byName = Map.groupBy(misplaced, ({ full }) => nameOf(full, full.namespace));
+  return misplaced.flatMap((dependent) =>
+    ownersOf(dependent)
+      // An owner is in its dependent's namespace, or is cluster-scoped.
+      .flatMap((owner) => [nameOf(owner, dependent.full.namespace), nameOf(owner)])
+      .flatMap((name) => byName.get(name) ?? [])
+      .map((owner) => ({ owner, dependent })),
+  );
 }
 
 export function isContainer({ kind }: ResourceRef): boolean {
