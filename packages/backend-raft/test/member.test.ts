@@ -66,6 +66,16 @@ describe.skipIf(server === undefined)("a node", () => {
     expect(await contentOf(await openMember({ ...later, peers: moved }))).toEqual({ one: "1" });
   });
 
+  test("keeps web pages out with the flag that the manual gives", async () => {
+    const node = await planNode();
+    const store = await openMember({ ...node, flags: ["--enable-grpc-gateway=false"] });
+    await store.apply("json", configMap("one", "1"));
+    const body = JSON.stringify({ key: btoa("\0"), range_end: btoa("\0") });
+    const response = await fetch(`${node.clientUrl}/v3/kv/deleterange`, { method: "POST", body });
+    expect(response.status).toBe(404);
+    expect(await contentOf(store)).toEqual({ one: "1" });
+  });
+
   test("shares one store with its peers, and keeps working when one of three is gone", async () => {
     const nodes = await planNodes(3);
     const stores = await Promise.all(nodes.map(openMember));
