@@ -1,6 +1,6 @@
 /** Gives what root creates in another user's store to that user, who could not read it. */
 
-import { existsSync, fchownSync, lstatSync, realpathSync } from "node:fs";
+import { existsSync, fchownSync, lstatSync, readFileSync, realpathSync } from "node:fs";
 import { join } from "node:path";
 import type { FileOperations, OpenFile } from "./file-operations.ts";
 import { metaFile } from "./internal-directories.ts";
@@ -20,11 +20,19 @@ export function otherOwnerOf(root: string): Owner | undefined {
   try {
     const meta = lstatSync(join(root, metaFile), { throwIfNoEntry: false });
     const { uid, gid } = meta ?? lstatSync(root);
-    return uid === 0 ? undefined : { uid, gid };
+    return uid === 0 || !mayUseOthersFiles() ? undefined : { uid, gid };
   } catch {
     // Opening the lock file reports why the root cannot be entered.
     return undefined;
   }
+}
+
+/** A container's root may lack CAP_DAC_OVERRIDE or CAP_FOWNER, and would lock itself out. */
+function mayUseOthersFiles(): boolean {
+  const needed = 0b1010n;
+  const status = existsSync("/proc/self/status") ? readFileSync("/proc/self/status", "utf8") : "";
+  const effective = /^CapEff:\s*(\w+)/m.exec(status)?.[1];
+  return effective === undefined || (BigInt(`0x${effective}`) & needed) === needed;
 }
 
 /** @param created An entry that this process has just created, under its real path. */

@@ -53,7 +53,9 @@ async function clear(directory: string): Promise<void> {
   const found = await unlessMissing(lstat(directory));
   if (found === undefined) return;
   if (!found.isDirectory()) throw notOurs(directory);
-  const entries = await readdir(directory, { withFileTypes: true });
+  const entries = await readdir(directory, { withFileTypes: true }).catch((error: unknown) => {
+    throw fsError(error, `remove ${directory}, which an interrupted open has left`);
+  });
   const foreign = entries.find((entry) => entry.isDirectory() || !isOurs(entry.name));
   if (foreign !== undefined) throw notOurs(join(directory, foreign.name));
   try {

@@ -1,9 +1,10 @@
 /** Root works on the directories of another user's mix. */
 
-import { chownSync, lstatSync, mkdirSync, readdirSync, rmSync } from "node:fs";
+import { execFileSync } from "node:child_process";
+import { chmodSync, chownSync, lstatSync, mkdirSync, readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { engenho } from "../support.ts";
+import { bin, engenho, fileWith, temporaryDirectory } from "../support.ts";
 import { both, secret, siteWith, split } from "./site.ts";
 
 const user = 65_534;
@@ -47,6 +48,28 @@ describe.runIf(process.getuid?.() === 0)("as root", () => {
     await site.route({ ...split, routes, misplaced: "move" });
     expect(await site.apply(secret("new"))).toMatchObject({ status: 0 });
     expect(ownersIn(site.path("closed"))).toEqual([0]);
+  });
+
+  test.each(["fowner", "dac_override"])(
+    "without the capability %s, root keeps its new store",
+    async (name) => {
+      const store = await temporaryDirectory();
+      chownSync(store, user, user);
+      chmodSync(store, 0o777);
+      const apply = ["apply", "-f", await fileWith("m.yaml", secret("a")), "--store", store];
+      execFileSync("setpriv", [`--bounding-set=-${name}`, process.execPath, bin, ...apply]);
+      expect(ownersIn(join(store, "Secret"))).toEqual([0]);
+    },
+  );
+
+  test("another user's leftover of an interrupted open is named", async () => {
+    const site = await siteWith("./rest");
+    const leftover = site.path("rest/.engenho-probe");
+    mkdirSync(leftover, { mode: 0o700 });
+    chownSync(leftover, user, user);
+    const asOrdinaryUser = ["--bounding-set=-all", process.execPath, bin];
+    const args = [...asOrdinaryUser, "delete", "secret", "login", "--store", site.file];
+    expect(() => execFileSync("setpriv", args, { stdio: "pipe" })).toThrow(leftover);
   });
 
   test.each(["rest", "secrets"])("a new part stays with root if root owns %s", async (part) => {
