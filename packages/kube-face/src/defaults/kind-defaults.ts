@@ -7,7 +7,7 @@ import { defaultNames } from "../kinds/established.ts";
 import type { Kind } from "../kinds/kind.ts";
 import { isObject, type Json, type JsonObject, plainText } from "../values/json.ts";
 import { at, listAt, objectAt, textAt } from "../values/read.ts";
-import { jobSpec, withTypeDefaults } from "./type-defaults.ts";
+import { jobSpec, matching, withTypeDefaults } from "./type-defaults.ts";
 
 const pending = { status: { phase: "Pending" } };
 const withLoadBalancer = { status: { loadBalancer: {} } };
@@ -50,6 +50,7 @@ const parts: Readonly<Record<string, JsonObject>> = {
   ReplicationController: empty,
   ResourceQuota: empty,
   CSINode: empty,
+  DeviceTaintRule: empty,
 };
 
 /** The `spec` and `status` to show if the manifest has none. */
@@ -67,6 +68,8 @@ export const decodingDefaults: Defaults = {
   DaemonSet: daemonSetDefaults,
   Job: (job) => ({ ...job, spec: withTypeDefaults(objectAt(job, "spec"), jobSpec) }),
   CustomResourceDefinition: definitionDefaults,
+  MutatingAdmissionPolicy: (policy) => matchDefaults(policy, "matchConstraints"),
+  MutatingAdmissionPolicyBinding: (binding) => matchDefaults(binding, "matchResources"),
 };
 
 /** Added afterwards, by admission or by allocation. No client owns these fields. */
@@ -239,4 +242,17 @@ function qualityOfService(containers: readonly Json[]): string {
     }),
   );
   return isGuaranteed ? "Guaranteed" : "Burstable";
+}
+
+/**
+ * The validating kinds have the same type, but get no defaults. The field is atomic, so an apply
+ * that earlier releases accepted would conflict with them.
+ */
+function matchDefaults(object: JsonObject, field: string): JsonObject {
+  const given = at(object, "spec", field);
+  if (!isObject(given)) return object;
+  const match = { ...matching(), ...given };
+  for (const rules of ["resourceRules", "excludeResourceRules"].filter((name) => name in given))
+    match[rules] = listAt(given, rules).map((rule) => ({ scope: "*", ...objectAt(rule) }));
+  return { ...object, spec: { ...objectAt(object, "spec"), [field]: match } };
 }

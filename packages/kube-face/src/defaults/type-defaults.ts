@@ -142,13 +142,11 @@ const fixed: Readonly<Record<string, JsonObject>> = {
   "admissionregistration.v1.ValidatingWebhook": webhook(),
   "admissionregistration.v1.MutatingWebhook": { ...webhook(), reinvocationPolicy: "Never" },
   "admissionregistration.v1.MutatingAdmissionPolicySpec": { failurePolicy: "Fail" },
-  "admissionregistration.v1.MatchResources": matching(),
-  "admissionregistration.v1.NamedRuleWithOperations": { scope: "*" },
   "admissionregistration.v1.RuleWithOperations": { scope: "*" },
   "admissionregistration.v1.ServiceReference": { port: 443 },
 };
 
-function matching(): JsonObject {
+export function matching(): JsonObject {
   return { matchPolicy: "Equivalent", namespaceSelector: {}, objectSelector: {} };
 }
 

@@ -19,6 +19,7 @@ import {
 } from "../values/json.ts";
 import { at, numberAt, objectAt, textAt } from "../values/read.ts";
 import { timestamp } from "../values/timestamp.ts";
+import { withoutBlankConflicts } from "./blank-updates.ts";
 import { shownObject } from "./shown-object.ts";
 import { pinChangedDefaults, stripDefaults } from "./strip-defaults.ts";
 import { type WriteRequest, writesStatus } from "./write-request.ts";
@@ -117,14 +118,16 @@ function contentOf(kind: Kind, desired: JsonObject, current: CachedObject | unde
   if (kind.custom !== undefined) return withCustomDefaults(desired, schemaOf(kind));
   if (current === undefined) return desired;
   const before = toServedVersion(kind, current.stored);
-  const stripped = stripDefaults(desired, shownObject(kind, current), before) as JsonObject;
+  const shown = shownObject(kind, current);
+  const edited = withoutBlankConflicts(kind, desired, shown, before);
+  const stripped = stripDefaults(edited, shown, before) as JsonObject;
   const redefaulted = shownObject(kind, { ...current, stored: toStoredVersion(kind, stripped) });
   const metadata = { ...objectAt(stripped, "metadata") };
   // A Job shows its template's labels only while it has none of its own.
   if (kind.kind === "Job" && metadata["labels"] !== undefined) {
     metadata["labels"] = at(desired, "metadata", "labels");
   }
-  const pinned = pinChangedDefaults(stripped, desired, redefaulted) as JsonObject;
+  const pinned = pinChangedDefaults(stripped, edited, redefaulted) as JsonObject;
   return { ...pinned, metadata, status: stripped["status"] };
 }
 

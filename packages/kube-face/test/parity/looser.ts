@@ -1,7 +1,7 @@
 /** What a cluster refuses, and this server accepts because its earlier releases did. */
 
 import { expect, test } from "vitest";
-import { type Client, pods, podSpec, type Reply, uniqueName } from "./client.ts";
+import { type Client, deployment, pods, podSpec, type Reply, uniqueName } from "./client.ts";
 
 async function createCustom(client: Client, schema: object, value: unknown): Promise<Reply> {
   const kind = uniqueName("Loose");
@@ -12,6 +12,15 @@ async function createCustom(client: Client, schema: object, value: unknown): Pro
     metadata: { name: "a" },
     spec: { value },
   });
+}
+
+function apply(client: Client, path: string, object: object, manager = "a"): Promise<Reply> {
+  return client.send(
+    "PATCH",
+    `${path}?fieldManager=${manager}`,
+    object,
+    "application/apply-patch+yaml",
+  );
 }
 
 export function looserTests(simulated: Client, real: Client): void {
@@ -35,6 +44,62 @@ export function looserTests(simulated: Client, real: Client): void {
     const path = `/apis/batch/v1/namespaces/default/${plural}`;
     const statuses = await statusesOf((client) => client.send("POST", path, object));
     expect(statuses).toEqual({ here: 201, cluster: 422 });
+  });
+
+  test.each([
+    ["Deployment", "strategy", "Recreate"],
+    ["StatefulSet", "updateStrategy", "OnDelete"],
+  ])("a %s whose blank %s becomes %s", async (kind, field, next) => {
+    const name = uniqueName("blank");
+    const path = `/apis/apps/v1/namespaces/default/${kind.toLowerCase()}s/${name}`;
+    const withType = (type: string) => ({
+      ...deployment(name, { [field]: { type } }),
+      apiVersion: "apps/v1",
+      kind,
+    });
+    const statuses = await statusesOf(async (client) => {
+      await apply(client, path, withType(""));
+      return apply(client, path, withType(next));
+    });
+    expect(statuses).toEqual({ here: 200, cluster: 422 });
+  });
+
+  test("a Pod with a blank pull policy, whose image gets a tag", async () => {
+    const name = uniqueName("blank");
+    const withImage = (image: string) => ({
+      apiVersion: "v1",
+      kind: "Pod",
+      metadata: { name },
+      spec: podSpec({ image, imagePullPolicy: "" }),
+    });
+    const statuses = await statusesOf(async (client) => {
+      await apply(client, `${pods}/${name}`, withImage("web"));
+      await apply(client, `${pods}/${name}`, withImage("web:2"));
+      return apply(client, `${pods}/${name}`, withImage("web:3"));
+    });
+    expect(statuses).toEqual({ here: 200, cluster: 422 });
+  });
+
+  test("a second manager's apply of the same ValidatingAdmissionPolicyBinding", async () => {
+    const name = uniqueName("binding");
+    const apiVersion = "admissionregistration.k8s.io/v1";
+    const spec = {
+      policyName: "none",
+      validationActions: ["Warn"],
+      matchResources: { matchPolicy: "Exact" },
+    };
+    const binding = {
+      apiVersion,
+      kind: "ValidatingAdmissionPolicyBinding",
+      metadata: { name },
+      spec,
+    };
+    const path = `/apis/${apiVersion}/validatingadmissionpolicybindings/${name}`;
+    const statuses = await statusesOf(async (client) => {
+      await apply(client, path, binding);
+      return apply(client, path, binding, "b");
+    });
+    expect(statuses).toEqual({ here: 200, cluster: 409 });
   });
 
   test("a custom field that exceeds its format int32", async () => {
