@@ -366,5 +366,5 @@ test("a move out of a cluster departs from the order of kinds only where data wo
   });
   await mix({ routes: [], otherwise: target, retired: [source] });
   expect(copied).toEqual(["area", "settings", "web", "claim", "malformed", "account", "token"]);
-  expect(deleted).toEqual(["settings", "web", "area", "claim", "malformed", "token", "account"]);
+  expect(deleted).toEqual(["settings", "web", "area", "claim", "malformed", "account", "token"]);
 });

@@ -125,6 +125,22 @@ describe.each(["the command", "mix()"])("with %s", (caller) => {
     expect([contentAt(source), contentAt("vol:shared")]).toEqual([{}, content]);
   });
 
+  test.each([
+    ["a dependent does not keep", ["b"], ["a"]],
+    ["another original keeps", [], ["a", "b"]],
+  ])("a pending delete of %s the rest from being deleted", async (_, owners, left) => {
+    const move = await moverOf(caller);
+    await fill({ a: owners, b: [] });
+    const deleted: string[] = [];
+    await move(source, "vol:shared", async ({ name }, isDone) => {
+      if (isDone || !("Secret default/b" in contentAt("vol:shared"))) return;
+      if (name === "a")
+        throw new BackendError("timeout", "a finalizer holds it", { outcome: "pending" });
+      deleted.push(name);
+    });
+    expect(["a", "b"].filter((name) => !deleted.includes(name))).toEqual(left);
+  });
+
   test("resources that own each other move", async () => {
     const move = await moverOf(caller);
     const content = await fill({ a: ["b"], b: ["a"] });

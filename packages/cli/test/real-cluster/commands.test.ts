@@ -325,7 +325,7 @@ describe.skipIf(started === undefined)("on a real cluster", { timeout: 600_000 }
   test("an interrupted move out of the cluster loses nothing to the garbage collector", async () => {
     const ownedBy = (...names: readonly string[]) =>
       `ownerReferences: [${names.map((name) => `{ apiVersion: v1, kind: ConfigMap, name: ${name}, uid: ${name} }`).join()}]`;
-    const store = `${address("leaving")}&kinds=ConfigMap`;
+    const store = `${address("leaving")}&kinds=ConfigMap,Secret,ServiceAccount`;
     const openCluster = () => openStore(store, { environment: started.environment });
     const directory = await temporaryDirectory();
     await using cluster = await openCluster();
@@ -336,6 +336,12 @@ describe.skipIf(started === undefined)("on a real cluster", { timeout: 600_000 }
       `name: move-d, ${ownedBy("move-c")}`,
     ])
       await cluster.apply("yaml", Buffer.from(configMap(metadata)));
+    const token = "name: move-token, annotations: { kubernetes.io/service-account.name: move }";
+    for (const text of [
+      manifest("v1", "ServiceAccount", "name: move", "secrets: [{ name: move-token }]"),
+      manifest("v1", "Secret", token, "type: kubernetes.io/service-account-token"),
+    ])
+      await cluster.apply("yaml", Buffer.from(text));
     const before = await cluster.snapshot();
 
     /** Makes one copy or one delete, and fails at the next. Resolves to true at the end. */
@@ -359,6 +365,21 @@ describe.skipIf(started === undefined)("on a real cluster", { timeout: 600_000 }
     await using target = await openStore(directory);
     expect(await target.snapshot()).toEqual(before);
     expect((await cluster.list("ConfigMap", undefined, "json")).items).toEqual([]);
+  });
+
+  test("a move is not taken back onto an original that waits for a finalizer", async () => {
+    const store = `${address("returning")}&kinds=ConfigMap`;
+    const openCluster = () => openStore(store, { environment: started.environment });
+    const directory = await temporaryDirectory();
+    await apply(store, configMap("name: returning, finalizers: [example.com/hold]"));
+    await engenho("copy", store, directory);
+    await others("delete cm returning --wait=false");
+    const takeBack = async () =>
+      mix({ routes: [], otherwise: await openCluster(), retired: [await openStore(directory)] });
+    await expect(takeBack()).rejects.toMatchObject({ code: "conflict" });
+    await others(`patch cm returning --type=merge -p {"metadata":{"finalizers":null}}`);
+    await (await takeBack()).close();
+    expect(await isAlive("cm returning")).toBe(true);
   });
 
   test("the next read of an object shows another client's create, edit, damage and delete", async () => {

@@ -28,15 +28,18 @@ export function inCopyOrder(misplaced: readonly Misplaced[]): readonly Misplaced
 
 /**
  * Puts dependents before their owners. A garbage collector would otherwise edit or delete them
- * later, even after the move has been taken back. A claim keeps its place, because its delete waits
- * for its owner's Pods.
+ * later, even after the move has been taken back.
  */
 export function inDeleteOrder(leaving: readonly Misplaced[]): readonly Misplaced[] {
-  const links = linksIn(leaving).filter(
-    ({ dependent }) => dependent.ref.kind !== "PersistentVolumeClaim",
-  );
-  const byOwner = Map.groupBy(links, ({ owner }) => owner);
-  return sortedAfter(leaving, (one) => byOwner.get(one)?.map(({ dependent }) => dependent));
+  const pairs = linksIn(leaving).flatMap(({ owner, dependent }) => {
+    // The delete of a claim waits for its owner's Pods.
+    if (dependent.ref.kind === "PersistentVolumeClaim") return [];
+    // The delete of a token makes the cluster edit its account.
+    if (owner.ref.kind === "ServiceAccount") return { earlier: owner, later: dependent };
+    return { earlier: dependent, later: owner };
+  });
+  const byLater = Map.groupBy(pairs, ({ later }) => later);
+  return sortedAfter(leaving, (one) => byLater.get(one)?.map(({ earlier }) => earlier));
 }
 
 /** Brings forward what must precede each resource. A cycle ends where it was entered. */
@@ -76,7 +79,8 @@ function nameOf({ kind, name }: Owner, namespace = ""): string {
   return `${kind.split(".")[0]}/${namespace}/${name}`;
 }
 
-function ownersOf({ envelope }: Misplaced): readonly Owner[] {
+/** The owners that the manifest names, and the account of a token. */
+export function ownersOf({ envelope }: Misplaced): readonly Owner[] {
   const decoder = new TextDecoder();
   try {
     const { payload } = decodeEnvelope(envelope);
