@@ -343,7 +343,8 @@ test("a move out of a cluster departs from the order of kinds only where data wo
     ["apps/v1", "Deployment", { name: "web", ...ownedBy("Area", "area") }],
     ["v1", "PersistentVolumeClaim", { name: "claim", ...ownedBy("Deployment", "web") }],
     ["v1", "Pod", { name: "malformed", ownerReferences: 7 }],
-    ["v1", "Secret", { name: "token", annotations }],
+    ["v1", "Secret", { name: "token", annotations, ...ownedBy("ServiceAccount", "account") }],
+    ["v1", "Service", { name: "owned", ...ownedBy("ServiceAccount", "account") }],
     ["v1", "ServiceAccount", { name: "account" }],
   ] as const) {
     const object = { apiVersion, kind, metadata: { namespace: "a", ...metadata } };
@@ -365,6 +366,24 @@ test("a move out of a cluster departs from the order of kinds only where data wo
     },
   });
   await mix({ routes: [], otherwise: target, retired: [source] });
-  expect(copied).toEqual(["area", "settings", "web", "claim", "malformed", "account", "token"]);
-  expect(deleted).toEqual(["settings", "web", "area", "claim", "malformed", "account", "token"]);
+  expect(copied).toEqual([
+    "area",
+    "settings",
+    "web",
+    "claim",
+    "malformed",
+    "account",
+    "token",
+    "owned",
+  ]);
+  expect(deleted).toEqual([
+    "settings",
+    "web",
+    "area",
+    "claim",
+    "malformed",
+    "owned",
+    "account",
+    "token",
+  ]);
 });

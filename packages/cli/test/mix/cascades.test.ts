@@ -184,6 +184,22 @@ test("nothing is deleted while the copy of a dependent keeps meeting a conflict"
   expect(contentAt(source)).toEqual(content);
 });
 
+test("an owner stays if its dependent's copy is lost, and cannot be made again", async () => {
+  const move = await moverOf("mix()");
+  const content = await fill({ a: ["b"], b: [] });
+  let isLost = false;
+  const loseCopy = after("b", async () => {
+    await using target = await open("vol:shared");
+    await target.delete({ kind: "Secret", namespace: "default", name: "a" });
+    isLost = true;
+  });
+  await move(source, "vol:shared", async (ref, isDone) => {
+    if (isLost && ref.name === "a") throw new BackendError("conflict", "the name is taken");
+    await loseCopy(ref, isDone);
+  });
+  expect(contentAt(source)).toEqual(content);
+});
+
 test("an owner keeps an edit that it got before the move was taken back", async () => {
   const move = await moverOf("the command");
   const content = await fill(families.before);

@@ -3,11 +3,15 @@
 import { decodeEnvelope, readYaml, type ResourceRef, writeJson } from "@engenho/sdk";
 import type { Misplaced } from "./misplaced.ts";
 
-type Owner = Pick<ResourceRef, "kind" | "name">;
+interface Owner extends Pick<ResourceRef, "kind" | "name"> {
+  /** Whether the dependent is a token of this ServiceAccount. */
+  readonly isOfToken: boolean;
+}
 
 interface Link {
   readonly owner: Misplaced;
   readonly dependent: Misplaced;
+  readonly isOfToken: boolean;
 }
 
 /** A cluster deletes a token Secret as soon as the account in this annotation is missing. */
@@ -18,7 +22,7 @@ const accountAnnotation = "kubernetes.io/service-account.name";
  * because their controllers would replace a missing dependent with a new and empty one.
  */
 export function inCopyOrder(misplaced: readonly Misplaced[]): readonly Misplaced[] {
-  const accounts = linksIn(misplaced).filter(({ owner }) => owner.ref.kind === "ServiceAccount");
+  const accounts = linksIn(misplaced).filter(({ isOfToken }) => isOfToken);
   const byDependent = Map.groupBy(accounts, ({ dependent }) => dependent);
   return sortedAfter(
     misplaced.toSorted((a, b) => Number(isContainer(b.ref)) - Number(isContainer(a.ref))),
@@ -31,11 +35,11 @@ export function inCopyOrder(misplaced: readonly Misplaced[]): readonly Misplaced
  * later, even after the move has been taken back.
  */
 export function inDeleteOrder(leaving: readonly Misplaced[]): readonly Misplaced[] {
-  const pairs = linksIn(leaving).flatMap(({ owner, dependent }) => {
+  const pairs = linksIn(leaving).flatMap(({ owner, dependent, isOfToken }) => {
     // The delete of a claim waits for its owner's Pods.
     if (dependent.ref.kind === "PersistentVolumeClaim") return [];
     // The delete of a token makes the cluster edit its account.
-    if (owner.ref.kind === "ServiceAccount") return { earlier: owner, later: dependent };
+    if (isOfToken) return { earlier: owner, later: dependent };
     return { earlier: dependent, later: owner };
   });
   const byLater = Map.groupBy(pairs, ({ later }) => later);
@@ -62,11 +66,12 @@ function sortedAfter(
 function linksIn(misplaced: readonly Misplaced[]): readonly Link[] {
   const byName = Map.groupBy(misplaced, ({ full }) => nameOf(full, full.namespace));
   return misplaced.flatMap((dependent) =>
-    ownersOf(dependent)
+    ownersOf(dependent).flatMap(({ isOfToken, ...ref }) =>
       // An owner is in its dependent's namespace, or is cluster-scoped.
-      .flatMap((owner) => [nameOf(owner, dependent.full.namespace), nameOf(owner)])
-      .flatMap((name) => byName.get(name) ?? [])
-      .map((owner) => ({ owner, dependent })),
+      [nameOf(ref, dependent.full.namespace), nameOf(ref)]
+        .flatMap((name) => byName.get(name) ?? [])
+        .map((owner) => ({ owner, dependent, isOfToken })),
+    ),
   );
 }
 
@@ -75,7 +80,7 @@ export function isContainer({ kind }: ResourceRef): boolean {
 }
 
 /** Leaves out the group of a custom kind, as the `kind` of an owner reference does. */
-function nameOf({ kind, name }: Owner, namespace = ""): string {
+function nameOf({ kind, name }: ResourceRef, namespace = ""): string {
   return `${kind.split(".")[0]}/${namespace}/${name}`;
 }
 
@@ -89,9 +94,13 @@ export function ownersOf({ envelope }: Misplaced): readonly Owner[] {
     if (!text.includes("ownerReferences") && !text.includes(accountAnnotation)) return [];
     const { metadata } = JSON.parse(decoder.decode(writeJson(readYaml(payload))));
     const account = { kind: "ServiceAccount", name: metadata.annotations?.[accountAnnotation] };
-    return [...(metadata.ownerReferences ?? []), account].filter(
-      ({ kind, name }) => typeof kind === "string" && typeof name === "string",
-    );
+    return [...(metadata.ownerReferences ?? []), account]
+      .filter(({ kind, name }) => typeof kind === "string" && typeof name === "string")
+      .map(({ kind, name }) => ({
+        kind,
+        name,
+        isOfToken: kind === account.kind && name === account.name,
+      }));
   } catch {
     // A payload may be in another format, or not be a manifest.
     return [];
