@@ -34,7 +34,9 @@ export async function openMix(
     onDamage(
       `the mix record in ${address} is damaged, so an old copy of that part would go unnoticed: the next engenho apply or serve repairs it`,
     );
-  if (coordinator.hasRecordedRoutes) await parts.closeRetired();
+  // Until a writer ends an interrupted change, a retired part may have the only current record.
+  const isInterrupted = decision.steps.length === 0 && Boolean(decision.layout?.replaces.length);
+  if (coordinator.hasRecordedRoutes && !isInterrupted) await parts.closeRetired();
   const store =
     restore === undefined
       ? fencedStore(parts, coordinator, decision)

@@ -271,7 +271,16 @@ test(
       },
     );
     const numRuns = process.env["SOAK"] === "true" ? 2_000 : 80;
-    await fc.assert(property, { numRuns, seed: Number(process.env["SEED"]) });
+    // A part is retired, with a crash at each write.
+    const retiring = { routes: [], otherwise: "disk:a", moves: false, retires: true };
+    const examples = Array.from({ length: 15 }, (_, writes): [Step[]] => [
+      [{ type: "route", ...retiring, crashAfter: writes }],
+    ]);
+    await fc.assert(property, {
+      examples,
+      numRuns: examples.length + numRuns,
+      seed: Number(process.env["SEED"]),
+    });
     expect(Math.min(...Object.values(seen))).toBeGreaterThan(10);
   },
 );
