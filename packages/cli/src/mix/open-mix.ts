@@ -9,7 +9,7 @@ import { FencedPart } from "./fenced-part.ts";
 import type { Part } from "./part.ts";
 import { refuseOnePart } from "./part-snapshot.ts";
 import type { Parts } from "./parts.ts";
-import type { Decision } from "./rules/decide.ts";
+import { type Decision, leavesChangeUnfinished } from "./rules/decide.ts";
 import { findProblems } from "./rules/problems.ts";
 import { askingAllParts } from "./unrecorded-routes.ts";
 import { warningsAtClose, warningsAtStart } from "./warnings.ts";
@@ -35,8 +35,8 @@ export async function openMix(
       `the mix record in ${address} is damaged, so an old copy of that part would go unnoticed: the next engenho apply or serve repairs it`,
     );
   // Until a writer ends an interrupted change, a retired part may have the only current record.
-  const isInterrupted = decision.steps.length === 0 && Boolean(decision.layout?.replaces.length);
-  if (coordinator.hasRecordedRoutes && !isInterrupted) await parts.closeRetired();
+  if (coordinator.hasRecordedRoutes && !leavesChangeUnfinished(decision))
+    await parts.closeRetired();
   const store =
     restore === undefined
       ? fencedStore(parts, coordinator, decision)

@@ -3,7 +3,9 @@
 import { rm, writeFile } from "node:fs/promises";
 import { expect, test } from "vitest";
 import { configMap, definition, engenho, filled, names } from "../support.ts";
+import { run, runUntil, shownBy, workspace } from "./processes.ts";
 import { both, secret, siteWith, split } from "./site.ts";
+import { volumes } from "./volumes.ts";
 
 const moving = { ...split, misplaced: "move" };
 const withEvents = { routes: [{ kinds: ["Event"], store: "memory:" }], otherwise: "./rest" };
@@ -103,4 +105,26 @@ test("a store can be split into a part inside its own directory", async () => {
     expect((await engenho("serve", site.file)).status).toBe(0);
   expect(await site.shown()).toBe(both);
   expect(await names("secrets", site.path("rest/secrets"))).toBe("secret/login");
+});
+
+test("wherever a move stops, the advice to remove its retired part is safe", async () => {
+  const { file, snapshot } = await workspace();
+  const content = { "Secret default/a": 1 };
+  const before = file({
+    routes: [{ kinds: ["Secret"], store: "vol:dir-a" }],
+    otherwise: "vol:dir-b",
+  });
+  const retiring = file({ otherwise: "vol:dir-b", retired: ["vol:dir-a"] });
+  for (let stop = 0, isStopped = true; isStopped; stop++) {
+    volumes.clear();
+    await run(["restore", before, snapshot(content)]);
+    let writes = 0;
+    const move = await runUntil(["serve", retiring], (_, isDone) => !isDone && writes++ === stop);
+    await move.kill();
+    isStopped = move.isPaused;
+    const isAdvised = (await run(["doctor", retiring])).output.includes("can be removed");
+    if (isStopped && !isAdvised) continue;
+    expect(isAdvised).toBe(true);
+    expect(await shownBy(file({ otherwise: "vol:dir-b" }))).toEqual(content);
+  }
 });

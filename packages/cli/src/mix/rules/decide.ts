@@ -79,3 +79,9 @@ function noteForgotten(comparison: Comparison, { forget = [] }: Intent): readonl
 function forgetNote({ layout, file }: Comparison, argument: string): string {
   return `forgot ${layout?.stamp} ${file.writer} ${argument}`;
 }
+
+/** Whether an earlier change still has to be ended by a writer, after these steps. */
+export function leavesChangeUnfinished({ layout, steps }: Decision): boolean {
+  if (layout === undefined || steps.length > 0) return false;
+  return layout.unfinished !== null || layout.replaces.length > 0;
+}
