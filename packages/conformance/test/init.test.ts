@@ -255,6 +255,8 @@ const namedOnly = [
   "confirm",
   "check",
   "restoreOrder",
+  "earlyRestoreOrder",
+  "isExpiring",
   "live",
   "logs",
   "mustKeep",

@@ -38,6 +38,8 @@ const members: Record<keyof Driver, "required" | "optional" | "value"> = {
   check: "optional",
   replaceAll: "optional",
   restoreOrder: "optional",
+  earlyRestoreOrder: "optional",
+  isExpiring: "optional",
   mustKeep: "optional",
   checkReadable: "optional",
   apiResources: "optional",

@@ -32,8 +32,8 @@ export interface RestoreOptions extends ReadOptions {
    */
   readonly onKept?: (ref: ResourceRef, reason: string) => void;
   /**
-   * Called, before anything is written, with each warning about an entry, such as a claim that will
-   * not get its volume back. The line starts with the resource.
+   * Called with each warning about an entry, such as a claim that will not get its volume back. The
+   * line starts with the resource. What `validateRestore` predicts comes before any write.
    */
   readonly onWarning?: (warning: string) => void;
 }

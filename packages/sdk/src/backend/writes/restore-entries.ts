@@ -10,9 +10,11 @@ import type { Driver } from "../driver.ts";
 import { StoreFailedError } from "../driver-errors.ts";
 import type { Entry } from "../cache/entry.ts";
 import type { CacheUpdater } from "../changes/cache-updater.ts";
+import { expiringAmong, expiringError } from "./expiring-entries.ts";
 import { Failures } from "./failures.ts";
 import { isPending, type PendingDeletes } from "./pending-deletes.ts";
-import { inRestoreOrder } from "./restore-order.ts";
+import type { RestoreChecker } from "./restore-checker.ts";
+import { inRemovalOrder, inWriteOrder, type Put } from "./restore-order.ts";
 import type { StoreState } from "../store-state.ts";
 import { checkKept } from "../driver-results.ts";
 
@@ -29,12 +31,13 @@ export interface RestoreParts {
   readonly state: StoreState;
   readonly deletes: PendingDeletes;
   readonly onKept: RestoreOptions["onKept"];
+  readonly checker: RestoreChecker;
 }
 
 /**
- * Puts every entry that differs or is indeterminate, in the driver's order. Then removes all other
- * resources, in reverse order. One failed entry does not stop the others. Nothing is removed unless
- * every put succeeded, because the old resources may be the only copy.
+ * Puts every entry that differs, is indeterminate or is expiring, in the driver's order. Then
+ * removes all other resources, in reverse order. One failed entry does not stop the others. Nothing
+ * is removed unless every put succeeded, because the old resources may be the only copy.
  *
  * Stops at once if the store fails or is unreachable, or the caller aborts. Running it again
  * continues where it stopped.
@@ -61,13 +64,16 @@ class EntryRestore {
   async run(entries: readonly Entry[]): Promise<void> {
     const { driver, state } = this.#parts;
     try {
-      const puts = inRestoreOrder(entries, ({ ref }) => ref, driver, entries);
-      await this.#byRank(puts, (entry) => this.#put(entry));
+      // A new resource may be meant to end soon, as a Job is, so only older ones can expire.
+      const older = driver.isExpiring && entries.filter(({ ref }) => state.cache.get(ref));
+      await this.#byRank(inWriteOrder(entries, driver), (put) => this.#put(put, entries));
       this.#throwIfFailed("some resources could not be written, so none were removed");
       const present = await state.references();
       const references = await state.slices.run(referencesToRemove(entries, present));
       await this.#removeAll(references, entries);
       this.#throwIfFailed("some resources could not be removed");
+      const expiring = await expiringAmong(older ?? [], entries, driver);
+      if (expiring.length > 0) throw expiringError(expiring);
     } catch (error) {
       // Reset the outcome to `unknown`: even if this write had not started, others may have.
       if (error instanceof StoreFailedError)
@@ -82,7 +88,7 @@ class EntryRestore {
     const keptKeys = new Set<string>();
     const isLeaving = (ref: ResourceRef): boolean =>
       keptKeys.size === 0 || !keptKeys.has(referenceKey(ref));
-    for (const rank of inRestoreOrder(references, (ref) => ref, driver, entries).toReversed()) {
+    for (const rank of inRemovalOrder(references, entries, driver)) {
       // The check comes as late as possible, because other clients may add objects at any time.
       if (driver.mustKeep !== undefined && rank.length > 0) {
         const keptEarlier = references.filter((ref) => !isLeaving(ref));
@@ -107,19 +113,28 @@ class EntryRestore {
       await forEachConcurrently(rank, maxConcurrentWrites, state.slices, action);
   }
 
-  async #put(entry: Entry): Promise<void> {
-    const { driver, updater, state, deletes } = this.#parts;
-    if (state.isStored(entry) && !deletes.covers(entry.ref)) return;
-    await this.#change(entry.ref, async () => {
-      await deletes.update(entry.ref);
-      deletes.refuse(entry.ref);
-      await updater.put(entry, await driver.put(entry, undefined, undefined));
+  async #put({ entry, isEarly }: Put, entries: readonly Entry[]): Promise<void> {
+    const { driver, updater, state, deletes, checker } = this.#parts;
+    const { ref } = entry;
+    const isUnchanged = state.isStored(entry) && !deletes.covers(ref);
+    if (isUnchanged && !(driver.isExpiring && (await driver.isExpiring(ref, entries)))) return;
+    const failure = await this.#change(ref, async () => {
+      await deletes.update(ref);
+      deletes.refuse(ref);
+      // It may have looked unchanged until now.
+      if (driver.isExpiring !== undefined) await checker.check(entry);
+      const written = await driver.put(entry, undefined, undefined);
+      await updater.put(entry, written);
+      if (written?.warnings?.length && !state.isStored(entry)) checker.warn(ref, written.warnings);
     });
+    // An expiring entry is named last, so that one finalizer does not block the whole restore.
+    const isReportedLater = isEarly || (isUnchanged && failure?.outcome === "none");
+    if (failure !== undefined && !isReportedLater) this.#failures.add(ref, failure);
   }
 
   async #remove(ref: ResourceRef): Promise<void> {
     const { driver, updater, state, deletes } = this.#parts;
-    await this.#change(ref, async () => {
+    const failure = await this.#change(ref, async () => {
       await deletes.update(ref);
       if (deletes.covers(ref))
         throw new BackendError("timeout", "it is still being deleted", { outcome: "pending" });
@@ -131,16 +146,18 @@ class EntryRestore {
         throw error;
       }
     });
+    if (failure !== undefined) this.#failures.add(ref, failure);
   }
 
-  /** Changes one resource. Rejects only for errors that would affect every other resource too. */
-  async #change(ref: ResourceRef, action: () => Promise<void>): Promise<void> {
+  /** Changes one resource. Resolves to its error, unless that would affect every other one too. */
+  async #change(ref: ResourceRef, action: () => Promise<void>): Promise<BackendError | undefined> {
     const { state, deletes } = this.#parts;
     this.#ticket.throwIfAbandoned();
     try {
       await action();
       state.markResolved(ref);
       this.#isUntouched = false;
+      return undefined;
     } catch (error) {
       if (error instanceof StoreFailedError) throw error;
       const failure = BackendError.from(error);
@@ -149,7 +166,7 @@ class EntryRestore {
         if (!deletes.covers(ref)) state.markIndeterminate(ref);
       }
       if (isUnresponsive(failure)) throw failure;
-      this.#failures.add(ref, failure);
+      return failure;
     }
   }
 
