@@ -4,7 +4,12 @@
  */
 
 import { once } from "node:events";
-import { connect, createSecureServer, type ServerHttp2Stream } from "node:http2";
+import {
+  connect,
+  createSecureServer,
+  type IncomingHttpHeaders,
+  type ServerHttp2Stream,
+} from "node:http2";
 import type { AddressInfo } from "node:net";
 import type { ControlPlane } from "@engenho/testbed";
 import { onTestFinished } from "vitest";
@@ -19,16 +24,26 @@ export interface Proxy {
   silence(): void;
 }
 
+/** Whether a request changes the cluster. */
+export function isWrite(path: string, method: string): boolean {
+  return method !== "GET" && !path.includes("dryRun=");
+}
+
 export interface Reply {
   readonly status: number;
   readonly text: string;
   readonly headers?: Readonly<Record<string, string>>;
 }
 
-/** @param intercept Returns the reply to a path and query, or undefined to forward the request. */
+type Interception = Reply | "silence" | undefined;
+
+/**
+ * @param intercept Returns the reply to a path and query, or undefined to forward the request. With
+ *   a promise, the request waits.
+ */
 export async function startProxy(
   plane: ControlPlane,
-  intercept?: (path: string) => Reply | "silence" | undefined,
+  intercept?: (path: string, method: string) => Interception | Promise<Interception>,
 ): Promise<Proxy> {
   const own = await certificate();
   const upstream = connect(plane.endpoint, { ca: plane.ca });
@@ -36,10 +51,13 @@ export async function startProxy(
   const sessions = new Set<unknown>();
   let silenced = new Set<unknown>();
   server.on("session", (session) => sessions.add(session));
-  server.on("stream", (stream: ServerHttp2Stream, headers) => {
-    const reply = intercept?.(headers[":path"] ?? "");
+  const answer = async (stream: ServerHttp2Stream, headers: IncomingHttpHeaders): Promise<void> => {
+    // Either side may cancel a request.
+    stream.on("error", () => {});
+    const reply = await intercept?.(headers[":path"] ?? "", headers[":method"] ?? "");
+    if (stream.destroyed || upstream.destroyed) return;
     if (reply !== undefined) {
-      stream.on("error", () => {}).resume();
+      stream.resume();
       if (reply === "silence") return;
       stream.respond({ ":status": reply.status, ...reply.headers });
       stream.end(reply.text);
@@ -59,9 +77,9 @@ export async function startProxy(
       request.on("end", () => stream.end());
     });
     stream.on("close", () => request.close());
-    // Either side may cancel a request.
-    for (const side of [stream, request]) side.on("error", () => {});
-  });
+    request.on("error", () => {});
+  };
+  server.on("stream", (stream: ServerHttp2Stream, headers) => void answer(stream, headers));
   await once(server.listen(0, "127.0.0.1"), "listening");
   onTestFinished(() => {
     upstream.destroy();

@@ -22,10 +22,14 @@ describe.skipIf(plane === undefined)("opening a store", async () => {
   const starting = failing("poststarthook/start-apiextensions-controllers");
 
   /** Runs only the wait, so that its short time limit applies to no other request. */
-  const awaitWith = async (reply: () => Reply | "silence", timeoutMs: number): Promise<void> => {
+  const awaitWith = async (
+    reply: () => Reply | "silence",
+    timeoutMs: number,
+    kinds?: readonly string[],
+  ): Promise<void> => {
     const { access } = await startProxy(plane, reply);
     const client = new ApiClient(await findAccess(access), 3_000);
-    await awaitDiscovery(client, timeoutMs).finally(() => client.close());
+    await awaitDiscovery(client, timeoutMs, kinds).finally(() => client.close());
   };
 
   test.each(["start-apiextensions-controllers", "apiservice-discovery-controller"])(
@@ -42,9 +46,19 @@ describe.skipIf(plane === undefined)("opening a store", async () => {
     },
   );
 
-  test("fails if the server keeps starting", async () => {
-    const failure = await failureOf(awaitWith(() => starting, 300));
-    expect(failure).toMatchObject({ code: "unavailable", outcome: "none" });
+  test.for([undefined, "Widget.example.com", "CustomResourceDefinition"])(
+    "fails if the server keeps starting, and the store can hold custom kinds (%s)",
+    async (kind) => {
+      const kinds = kind === undefined ? undefined : ["ConfigMap", kind];
+      const failure = await failureOf(awaitWith(() => starting, 300, kinds));
+      expect(failure).toMatchObject({ code: "unavailable", outcome: "none" });
+    },
+  );
+
+  test("works if the server keeps starting, and the store has only built-in kinds", async () => {
+    const proxy = await startProxy(plane, (path) => (path === "/readyz" ? starting : undefined));
+    const store = await open(plane, { ...proxy.access, kinds: ["ConfigMap"], timeoutMs: 10_000 });
+    expect(await store.snapshot()).toEqual(Uint8Array.of(0x80));
   });
 
   test.each([
