@@ -13,7 +13,7 @@ import { servedVersionOf } from "./objects/applied-manifest.ts";
 import { applyBody } from "./objects/apply-body.ts";
 import { type KubeObject, placeOf } from "./objects/kube-object.ts";
 import { type Mapping, mappingAt } from "./objects/mapping.ts";
-import { fieldManager } from "./objects/marks.ts";
+import { envelopeKey, fieldManager, unpackEnvelope } from "./objects/marks.ts";
 import { type KnownObject, readObject } from "./objects/read-object.ts";
 import type { Source } from "./source.ts";
 import type { StoreParts } from "./store-parts.ts";
@@ -31,6 +31,14 @@ const maxAttempts = 16;
 const applyQuery = `?fieldManager=${fieldManager}&force=true&fieldValidation=Ignore`;
 const applyHeaders = { "content-type": "application/apply-patch+yaml" };
 
+/** An object, and the envelope from which the store has last written it. */
+interface LastWrite {
+  readonly live: KubeObject;
+  readonly envelope: Uint8Array;
+  /** Whether the next write has the same envelope. */
+  readonly isSame: boolean;
+}
+
 export class ObjectClient {
   readonly #source: Source;
   readonly #ref: ResourceRef;
@@ -43,8 +51,8 @@ export class ObjectClient {
   }
 
   /** The live object, or undefined if it does not exist. */
-  async get(signal?: AbortSignal): Promise<KubeObject | undefined> {
-    const response = await this.#parts.client.send({ path: this.#path(), signal });
+  async get(signal?: AbortSignal, version?: string): Promise<KubeObject | undefined> {
+    const response = await this.#parts.client.send({ path: this.#path(version), signal });
     return dataOf(response) as KubeObject | undefined;
   }
 
@@ -52,6 +60,24 @@ export class ObjectClient {
   async read(signal?: AbortSignal): Promise<KnownObject | undefined> {
     const object = await this.get(signal);
     return object && this.#interpret(object);
+  }
+
+  /** Undefined unless the store holds the object. It is read in the version of the next write. */
+  async lastWrite(next: StoredEntry, manifest: Mapping): Promise<LastWrite | undefined> {
+    if (this.#source.known(this.#ref) === undefined) return undefined;
+    const live = await this.get(undefined, servedVersionOf(manifest, this.#source.kind));
+    if (live === undefined || this.#interpret(live).revision === undefined) return undefined;
+    const envelope = unpackEnvelope(live.metadata.annotations?.[envelopeKey] ?? "", live);
+    return { live, envelope, isSame: Buffer.compare(envelope, next.envelope) === 0 };
+  }
+
+  /** Answers a write that has nothing to change. */
+  async leave(expected: Expected): Promise<Written> {
+    const found = await this.#findTarget(expected, 1, false);
+    if (found?.revision === undefined)
+      throw new BackendError("conflict", "the object was modified; retry", { retryable: true });
+    const position = await this.#source.until(() => this.#source.version >= found.version);
+    return { position, revision: found.revision, replaced: true };
   }
 
   /**

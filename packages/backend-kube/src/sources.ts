@@ -3,6 +3,7 @@
 import { BackendError, type ResourceRef } from "@engenho/sdk";
 import { Discovery } from "./api/discovery.ts";
 import { mayBeCustom, type ServedKind } from "./api/served-kinds.ts";
+import type { KnownObject } from "./objects/read-object.ts";
 import { Source } from "./source.ts";
 import type { StoreParts } from "./store-parts.ts";
 
@@ -67,6 +68,12 @@ export class Sources {
     if (source.failure !== undefined) throw source.failure.error;
     checkNamespace(source, namespace);
     return source;
+  }
+
+  /** What the watches have shown of an object. */
+  known(ref: ResourceRef): KnownObject | undefined {
+    const { kind, namespace = "" } = ref;
+    return (this.#sources.get(`${kind}/`) ?? this.#sources.get(`${kind}/${namespace}`))?.known(ref);
   }
 
   #holds({ kind, isNamespaced }: ServedKind): boolean {

@@ -24,10 +24,12 @@ const apiVersions: Readonly<Record<string, string>> = {
   Pod: "v1",
   PriorityClass: "scheduling.k8s.io/v1",
   ReplicaSet: "apps/v1",
+  Role: "rbac.authorization.k8s.io/v1",
   RoleBinding: "rbac.authorization.k8s.io/v1",
   Secret: "v1",
   Service: "v1",
   ServiceAccount: "v1",
+  StatefulSet: "apps/v1",
 };
 
 /** @param path `name`, or `namespace/name`. */

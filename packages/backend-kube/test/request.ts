@@ -35,7 +35,10 @@ export function requester(
         response.on("end", () => {
           const text = Buffer.concat(chunks).toString();
           const { statusCode = 0 } = response;
-          if (statusCode < 300 || allowed.includes(statusCode)) resolve(JSON.parse(text));
+          // The server answers in plain text for a kind that it does not have.
+          const isJson = text.startsWith("{");
+          if (statusCode < 300) resolve(JSON.parse(text));
+          else if (allowed.includes(statusCode)) resolve(isJson ? JSON.parse(text) : ({} as never));
           else reject(new Error(`${method} ${path}: ${statusCode} ${text}`));
         });
       });

@@ -176,12 +176,12 @@ describe.skipIf(plane === undefined)("before it writes, a restore", () => {
     const store = await storeWith();
     const snapshot = await snapshotOf(
       claim("deleted"),
-      claim("exported", "exported"),
-      volume("exported", reservedFor("exported", "uid-in-another-cluster")),
       claim("late", "taken"),
       claim("orphan", "gone"),
       // These are fine.
       claim("expected"),
+      claim("exported", "exported"),
+      volume("exported", reservedFor("exported", "uid-in-another-cluster")),
       claim("new"),
       claim("paired", "paired"),
       volume("paired"),
@@ -191,13 +191,76 @@ describe.skipIf(plane === undefined)("before it writes, a restore", () => {
       expect.stringMatching(
         /^PersistentVolumeClaim default\/deleted: .* released .* new, empty volume; .*claimRef/,
       ),
-      expect.stringMatching(/default\/exported: its volume exported is still reserved/),
       expect.stringMatching(/default\/late: .* reserved for the claim default\/theirs/),
       expect.stringMatching(/default\/orphan: its volume gone does not exist/),
     ]);
     const warnings: string[] = [];
     await store.restore(snapshot, { onWarning: (warning) => void warnings.push(warning) });
     expect(warnings.toSorted()).toEqual(predicted?.toSorted());
+  });
+
+  test("warns of claims that may get each other's volumes, unless a selector pairs them", async () => {
+    const store = await storeWith();
+    const inClass = (object: Manifest, storageClassName?: string, more: object = {}) => ({
+      ...object,
+      metadata: { ...object.metadata, labels: { disk: object.metadata.name } },
+      spec: { ...Object(object).spec, storageClassName, ...more },
+    });
+    const warnings = await store.validateRestore?.(
+      await snapshotOf(
+        inClass(volume("one"), "local"),
+        inClass(volume("two"), "local"),
+        inClass(claim("any"), "local"),
+        inClass(claim("by-default")),
+        // These are fine.
+        inClass(claim("provisioned"), "cloud"),
+        inClass(claim("selected"), "local", { selector: { matchLabels: { disk: "one" } } }),
+      ),
+    );
+    expect(warnings?.toSorted()).toEqual([
+      expect.stringMatching(/default\/any: .* may get that of another; set the claim's volumeName/),
+      expect.stringMatching(/default\/by-default: .* may get that of another/),
+    ]);
+  });
+
+  test("does not advise deleting a claim whose spec cannot be changed", async () => {
+    const store = await storeWith(claim("grown", "one"));
+    const reason = await refusalOf(store, claim("grown", "two"));
+    expect(reason).toMatch(/default\/grown: .* can destroy the data/);
+    expect(reason).not.toContain("delete the object first");
+  });
+
+  test("warns of a Pod whose node is missing, and of a token for another account", async () => {
+    await other.create({ ...manifest("Node", "present"), apiVersion: "v1" });
+    const { uid } = (await other.create(manifest("ServiceAccount", "default/robot"))).metadata;
+    const pod = (name: string, nodeName?: string) =>
+      manifest("Pod", `default/${name}`, {
+        spec: { nodeName, containers: [{ name: "a", image: "a" }] },
+      });
+    const token = (name: string, issuedFor: string, data?: object) => {
+      const annotations = {
+        "kubernetes.io/service-account.name": "robot",
+        "kubernetes.io/service-account.uid": issuedFor,
+      };
+      const type = "kubernetes.io/service-account-token";
+      return manifest("Secret", `default/${name}`, { type, data }, { annotations });
+    };
+    const store = await storeWith();
+    const warnings = await store.validateRestore?.(
+      await snapshotOf(
+        pod("lost", "missing"),
+        token("void", "uid-in-another-cluster", { token: "eA==" }),
+        // These are fine.
+        pod("pinned", "present"),
+        pod("free"),
+        token("returning", uid, { token: "eA==" }),
+        token("blank", "uid-in-another-cluster"),
+      ),
+    );
+    expect(warnings?.toSorted()).toEqual([
+      expect.stringMatching(/^Pod default\/lost: its node missing does not exist/),
+      expect.stringMatching(/^Secret default\/void: its token works only/),
+    ]);
   });
 
   test("an apply returns the server's warnings", async () => {

@@ -21,9 +21,10 @@ import type { KubeObject } from "../src/objects/kube-object.ts";
 import { type SendRequest, requester } from "./request.ts";
 
 /** Starts a cluster for the tests of one file. Undefined if the machine lacks the servers. */
-export async function controlPlane({ withControllers = false } = {}): Promise<
-  ControlPlane | undefined
-> {
+export async function controlPlane({
+  withControllers = false,
+  flags = [] as readonly string[],
+} = {}): Promise<ControlPlane | undefined> {
   const store = await serverForTests(etcd);
   const server = await serverForTests(kubeApiserver);
   const controllers = withControllers ? await serverForTests(kubeControllerManager) : undefined;
@@ -32,7 +33,14 @@ export async function controlPlane({ withControllers = false } = {}): Promise<
   const plane = await startControlPlane({
     server,
     etcd: store,
+    flags,
     ...(controllers && { controllers }),
+    // By default, controllers are throttled, and look at a waiting claim every 15 seconds.
+    controllerFlags: [
+      "--kube-api-qps=1000",
+      "--kube-api-burst=1000",
+      "--pvclaimbinder-sync-period=500ms",
+    ],
   });
   afterAll(() => plane.close());
   return plane;

@@ -21,30 +21,41 @@ export const serverMetadata: ReadonlySet<string> = new Set([
 
 export const tokenSecretType = "kubernetes.io/service-account-token";
 
+/** The uid of the ServiceAccount that a Secret's token was issued for. */
+export const accountUidAnnotation = "kubernetes.io/service-account.uid";
+
 /**
  * The entry's manifest without the fields that the server sets.
  *
  * @throws BackendError `invalid_manifest` or `unsupported_format` if the entry is not a YAML or
  *   JSON manifest.
  */
-export function appliedManifest({ ref, envelope }: Pick<StoredEntry, "ref" | "envelope">): Mapping {
-  const { payload, format = detectFormat(payload, ref, registry) } = decodeEnvelope(envelope);
-  const adapter = format === "yaml" || format === "json" ? registry.select(format) : undefined;
-  const value = adapter?.parse?.(payload);
-  if (!(value instanceof Map)) {
-    const reason = `a cluster accepts only YAML and JSON manifests, not ${format ?? "raw bytes"}`;
-    throw new BackendError("unsupported_format", reason);
-  }
-  const manifest = new Map(value as Mapping);
+export function appliedManifest(entry: Pick<StoredEntry, "ref" | "envelope">): Mapping {
+  const { kind } = entry.ref;
+  const manifest = new Map(givenManifest(entry));
   manifest.delete("status");
   const metadata = new Map(mappingOf(manifest.get("metadata")));
   for (const field of serverMetadata) metadata.delete(field);
   manifest.set("metadata", metadata);
-  if (ref.kind === "Secret") {
-    encodeStringData(manifest);
-    if (manifest.get("type") === tokenSecretType) dropAccountUid(metadata);
-  }
+  if (kind === "Secret") encodeStringData(manifest);
+  // The token controller deletes a Secret that names an account uid from another cluster. It fills
+  // in a missing one.
+  if (kind === "Secret" && manifest.get("type") === tokenSecretType)
+    dropAnnotation(metadata, accountUidAnnotation);
+  if (kind === "PersistentVolume") dropClaimUid(manifest);
+  // With this mark, a new claim is `Lost` instead of being bound.
+  if (kind === "PersistentVolumeClaim") dropAnnotation(metadata, "pv.kubernetes.io/bind-completed");
   return manifest;
+}
+
+/** The entry's manifest as it was given. It throws like `appliedManifest`. */
+export function givenManifest({ ref, envelope }: Pick<StoredEntry, "ref" | "envelope">): Mapping {
+  const { payload, format = detectFormat(payload, ref, registry) } = decodeEnvelope(envelope);
+  const adapter = format === "yaml" || format === "json" ? registry.select(format) : undefined;
+  const value = adapter?.parse?.(payload);
+  if (value instanceof Map) return value as Mapping;
+  const reason = `a cluster accepts only YAML and JSON manifests, not ${format ?? "raw bytes"}`;
+  throw new BackendError("unsupported_format", reason);
 }
 
 /**
@@ -61,14 +72,21 @@ function encodeStringData(secret: Map<string, ManifestValue>): void {
   secret.delete("stringData");
 }
 
-/**
- * The token controller deletes a Secret that names an account uid from another cluster. It fills in
- * a missing one.
- */
-function dropAccountUid(metadata: Map<string, ManifestValue>): void {
+function dropAnnotation(metadata: Map<string, ManifestValue>, key: string): void {
   const annotations = new Map(mappingOf(metadata.get("annotations")));
-  if (annotations.delete("kubernetes.io/service-account.uid"))
-    metadata.set("annotations", annotations);
+  if (annotations.delete(key)) metadata.set("annotations", annotations);
+}
+
+/**
+ * The cluster releases a volume that names a claim's uid from another cluster, and may then destroy
+ * its disk. Without the uid, the volume is reserved for the claim of that name.
+ */
+function dropClaimUid(volume: Map<string, ManifestValue>): void {
+  const spec = new Map(mappingOf(volume.get("spec")));
+  const claimRef = new Map(mappingOf(spec.get("claimRef")));
+  if (!claimRef.delete("uid")) return;
+  claimRef.delete("resourceVersion");
+  volume.set("spec", spec.set("claimRef", claimRef));
 }
 
 export function apiVersionOf(manifest: Mapping): ReturnType<typeof splitApiVersion> {

@@ -23,6 +23,33 @@ export function isLeaf(fields: FieldSet): boolean {
   return Object.keys(fields).every((key) => key === ".");
 }
 
+/** An item of a list that the server merges by keys or as a set. */
+interface OwnedItem {
+  readonly fields: FieldSet;
+  /** Undefined if the object lacks it. */
+  readonly live: unknown;
+}
+
+/** The items of an owned list that a manifest's item may stand for. */
+export function ownedItems(
+  list: FieldSet,
+  item: ManifestValue,
+  live: readonly unknown[] | undefined,
+): OwnedItem[] {
+  return Object.entries(list).flatMap(([name, owned]) => {
+    if (name === ".") return [];
+    const fields = owned as FieldSet;
+    const identity = JSON.parse(name.slice(2)) as unknown;
+    if (name.startsWith("v:"))
+      return isSameScalar(item, identity)
+        ? [{ fields, live: live?.find((each) => each === identity) }]
+        : [];
+    const keys = identity as ItemKeys;
+    if (!isAppliedItem(item, keys)) return [];
+    return [{ fields, live: live?.find((each) => isLiveItem(each, keys)) }];
+  });
+}
+
 export function isLiveItem(item: unknown, keys: ItemKeys): boolean {
   return Object.entries(keys).every(([key, value]) => (item as ItemKeys | null)?.[key] === value);
 }

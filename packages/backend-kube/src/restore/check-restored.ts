@@ -3,11 +3,28 @@
 import { BackendError, referenceKey, type StoredEntry } from "@engenho/sdk";
 import { definitionKind } from "../api/served-kinds.ts";
 import { ObjectClient } from "../object-client.ts";
+import { withEditsKept } from "../objects/webhook-edits.ts";
 import type { Sources } from "../sources.ts";
 import type { StoreParts } from "../store-parts.ts";
-import type { RestoredEntry } from "./restored-entries.ts";
+import { oncePerRestore, type RestoredEntry } from "./restored-entries.ts";
 import { checkAllocations } from "./service-allocations.ts";
+import { staleValueWarning } from "./stale-values.ts";
 import { lostVolumeWarning } from "./volume-claims.ts";
+
+/** Deleting one of these, or a custom resource, can delete claims or leave them without volumes. */
+const kindsWithVolumes: ReadonlySet<string> = new Set([
+  definitionKind,
+  "PersistentVolume",
+  "PersistentVolumeClaim",
+  "StatefulSet",
+]);
+
+const keepingEdits = new WeakSet<StoredEntry>();
+
+/** Whether `checkRestored` has found that a webhook's edit of the object cannot be undone. */
+export function mustKeepEdits(entry: StoredEntry): boolean {
+  return keepingEdits.has(entry);
+}
 
 /**
  * Returns the warnings about an entry.
@@ -22,19 +39,32 @@ export async function checkRestored(
   const { entry, manifest, source } = restored;
   const object = new ObjectClient(source, entry.ref, parts);
   const exists = await object.checkReplaceable();
-  if (entry.ref.kind === "PersistentVolumeClaim" && !exists) {
-    const warning = await lostVolumeWarning(restored, parts);
+  const { kind } = entry.ref;
+  const isService = kind === "Service";
+  // A new object has no immutable field, and a dry run of each would slow down every copy.
+  if (!exists && !isService) {
+    const warning = await (kind === "PersistentVolumeClaim"
+      ? lostVolumeWarning(restored, parts)
+      : staleValueWarning(restored, sources, parts));
     return warning === undefined ? [] : [warning];
   }
-  const isService = entry.ref.kind === "Service";
   // The server would judge these by what the restore is about to change.
   if (isService && (await checkAllocations(restored, parts)) === "after another") return [];
   if (changesDefinition(restored, sources)) return [];
-  // A new object has no immutable field, and a dry run of each would slow down every copy.
-  const refusal = exists || isService ? await object.dryRun(entry, manifest) : undefined;
+  const refusal = await object.dryRun(entry, manifest);
   if (refusal === undefined) return [];
   if (!exists) throw refusal;
-  const reason = `${refusal.reason}; if the field cannot be changed, delete the object first, and the restore creates it again`;
+  // Otherwise a restore could not be run again after it has created such an object.
+  const last = await object.lastWrite(entry, manifest);
+  if (last?.isSame && !(await object.dryRun(entry, withEditsKept(manifest, last.live)))) {
+    keepingEdits.add(entry);
+    return ["it keeps the edits of an admission webhook, because they cannot be undone"];
+  }
+  const advice =
+    kindsWithVolumes.has(kind) || kind.includes(".")
+      ? "give it the cluster's value in the source, because deleting the object can destroy the data of volumes"
+      : "delete the object first, and the restore creates it again";
+  const reason = `${refusal.reason}; if the field cannot be changed, ${advice}`;
   throw new BackendError(refusal.code, reason, { field: refusal.field, outcome: "none" });
 }
 
@@ -47,14 +77,9 @@ function changesDefinition({ source, snapshot }: RestoredEntry, sources: Sources
   return stored?.type !== "put" || Buffer.compare(stored.entry.envelope, wanted.envelope) !== 0;
 }
 
-const definitions = new WeakMap<readonly StoredEntry[], ReadonlyMap<string, StoredEntry>>();
-
 function definitionsIn(snapshot: readonly StoredEntry[]): ReadonlyMap<string, StoredEntry> {
-  let byKey = definitions.get(snapshot);
-  if (byKey === undefined) {
+  return oncePerRestore(snapshot, "definitions", () => {
     const entries = snapshot.filter(({ ref }) => ref.kind === definitionKind);
-    byKey = new Map(entries.map((entry) => [referenceKey(entry.ref), entry]));
-    definitions.set(snapshot, byKey);
-  }
-  return byKey;
+    return new Map(entries.map((entry) => [referenceKey(entry.ref), entry]));
+  });
 }

@@ -30,6 +30,8 @@ export interface Dependent {
    * Whether a controller made it for its owner, so that it is meant to be deleted with that owner.
    */
   readonly isGenerated: boolean;
+  /** If set, what it needs must stay for this reason, even if the object itself is removed. */
+  readonly reason?: string;
 }
 
 export interface Cluster {

@@ -22,6 +22,8 @@ const stages: readonly (readonly string[])[] = [
   ],
   // Workloads read these when they start. A claim without its volume would get a new, empty one.
   ["ClusterRoleBinding", "ConfigMap", "NetworkPolicy", "PersistentVolume", "RoleBinding", "Secret"],
+  // A workload's controller or an operator creates those that it does not find.
+  ["ControllerRevision", "PersistentVolumeClaim"],
   // Every other kind.
   ["*"],
   // These can reject other objects until their own server runs or their controller has counted
@@ -40,11 +42,7 @@ const stageByKind = new Map(
   stages.flatMap((kinds, stage) => kinds.map((kind) => [kind, stage] as const)),
 );
 
-/**
- * Objects of earlier stages never wait for their owner, because too much else needs them. They lose
- * the reference instead.
- */
-const firstMovableStage = 2;
+const workloadStage = stages.findIndex((kinds) => kinds.includes("*"));
 
 /** A dependent follows its owner by this much, which keeps it ahead of the next stage. */
 const step = 0.001;
@@ -56,6 +54,24 @@ export function restoreOrder(ref: ResourceRef, restored: readonly StoredEntry[] 
   return ranksOf(restored).of(ref);
 }
 
+/**
+ * Implements `Driver.earlyRestoreOrder`. A dependent of a stage before the workloads is also
+ * written in that stage, because others need it, and its owner's controller would create a new one.
+ * A workload is written only once, or an expired Job would run twice.
+ */
+export function earlyRestoreOrder(
+  ref: ResourceRef,
+  restored: readonly StoredEntry[],
+): number | undefined {
+  const stage = stageOf(ref);
+  return stage < workloadStage && restoreOrder(ref, restored) >= stage + 1 ? stage : undefined;
+}
+
+/** Whether a resource is among these entries. */
+export function isRestored(ref: ResourceRef, restored: readonly StoredEntry[]): boolean {
+  return ranksOf(restored).has(ref);
+}
+
 /** Makes the restore of these entries write one after another. Call it before `restoreOrder`. */
 export function writeAfter(
   restored: readonly StoredEntry[],
@@ -65,6 +81,10 @@ export function writeAfter(
   const { predecessors } = ranksOf(restored);
   const key = referenceKey(later);
   predecessors.set(key, [...(predecessors.get(key) ?? []), earlier]);
+}
+
+function stageOf({ kind }: ResourceRef): number {
+  return stageByKind.get(kind) ?? workloadStage;
 }
 
 function ranksOf(restored: readonly StoredEntry[]): Ranks {
@@ -83,14 +103,17 @@ class Ranks {
     this.#entries = new Map(entries.map((entry) => [referenceKey(entry.ref), entry]));
   }
 
+  has(ref: ResourceRef): boolean {
+    return this.#entries.has(referenceKey(ref));
+  }
+
   of(ref: ResourceRef): number {
     const key = referenceKey(ref);
     const known = this.#ranks.get(key);
     if (known !== undefined) return known;
-    let rank = stageByKind.get(ref.kind) ?? stageByKind.get("*") ?? 0;
+    let rank = stageOf(ref);
     // Set before the owners are visited, so that a cycle of owners ends here.
     this.#ranks.set(key, rank);
-    if (rank < firstMovableStage) return rank;
     for (const earlier of [...this.#ownersOf(key), ...(this.predecessors.get(key) ?? [])])
       rank = Math.max(rank, this.of(earlier) + step);
     this.#ranks.set(key, rank);
@@ -106,6 +129,6 @@ class Ranks {
     if (!Buffer.from(buffer, byteOffset, length).includes("ownerReferences")) return [];
     return ownersNamedIn(appliedManifest(entry))
       .flatMap((owner) => placesOf(owner, entry.ref))
-      .filter((owner) => this.#entries.has(referenceKey(owner)));
+      .filter((owner) => this.has(owner));
   }
 }

@@ -4,14 +4,13 @@
  */
 
 import { BackendError, formatReference, referenceKey, type ResourceRef } from "@engenho/sdk";
-import type { StoredEntry } from "@engenho/sdk";
 import { listObjects } from "../api/list-objects.ts";
 import { collectionPath } from "../api/served-kinds.ts";
 import { type KubeObject, referenceOf } from "../objects/kube-object.ts";
 import type { Source } from "../source.ts";
 import type { StoreParts } from "../store-parts.ts";
 import { writeAfter } from "./restore-order.ts";
-import { type RestoredEntry, restoredSpecs, specOf } from "./restored-entries.ts";
+import { oncePerRestore, type RestoredEntry, restoredSpecs, specOf } from "./restored-entries.ts";
 
 interface ServiceSpec {
   readonly type?: string;
@@ -32,8 +31,6 @@ interface Allocations {
   readonly restored: ReadonlyMap<string, ServiceSpec>;
 }
 
-const bySnapshot = new WeakMap<readonly StoredEntry[], Promise<Allocations>>();
-
 /**
  * Orders a Service after those of the snapshot that give up what it needs.
  *
@@ -46,8 +43,9 @@ export async function checkAllocations(
   const { entry, manifest, snapshot, source } = restored;
   const wanted = allocationsOf(specOf(manifest));
   if (wanted.length === 0) return "free";
-  if (!bySnapshot.has(snapshot)) bySnapshot.set(snapshot, readAllocations(restored, parts));
-  const allocations = await (bySnapshot.get(snapshot) as Promise<Allocations>);
+  const allocations = await oncePerRestore(snapshot, "allocations", () =>
+    readAllocations(restored, parts),
+  );
   const isOther = (ref: ResourceRef): boolean => referenceKey(ref) !== referenceKey(entry.ref);
   let result: "free" | "after another" = "free";
   for (const allocation of wanted) {

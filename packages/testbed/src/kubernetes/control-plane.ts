@@ -23,6 +23,10 @@ export interface ControlPlaneOptions {
    * or creates Pods.
    */
   readonly controllers?: FoundServer;
+  /** Further flags of kube-apiserver. */
+  readonly flags?: readonly string[];
+  /** Further flags of kube-controller-manager. */
+  readonly controllerFlags?: readonly string[];
 }
 
 /** A running control plane. Closing it leaves nothing behind. */
@@ -91,12 +95,16 @@ export async function startControlPlaneOn(
     await workspace.close();
   };
   try {
-    const plane = await startIn(workspace, options.server, storageFlags, close);
+    const { flags = [], controllerFlags = [] } = options;
+    const plane = await startIn(workspace, options.server, [...storageFlags, ...flags], close);
     if (options.controllers !== undefined) {
       // The token controller runs only if it has this key.
       const key = `--service-account-private-key-file=${join(workspace.directory, "accounts.key")}`;
       const kubeconfig = kubeconfigOf(plane.endpoint, plane.ca);
-      controllers = await startControllers(options.controllers, kubeconfig, [key]);
+      controllers = await startControllers(options.controllers, kubeconfig, [
+        key,
+        ...controllerFlags,
+      ]);
     }
     return plane;
   } catch (error) {

@@ -1,0 +1,75 @@
+/**
+ * Writes an entry with the references that are valid in this cluster. A restore or move writes some
+ * dependents twice: before their owner, and again to add the reference to it.
+ */
+
+import { BackendError, type Expected, type StoredEntry, type Written } from "@engenho/sdk";
+import type { Discovery } from "./api/discovery.ts";
+import { withLiveClaim } from "./claim-reference.ts";
+import type { ObjectClient } from "./object-client.ts";
+import { appliedManifest } from "./objects/applied-manifest.ts";
+import { hasFields } from "./objects/drift.ts";
+import type { Mapping } from "./objects/mapping.ts";
+import { revisionKey } from "./objects/marks.ts";
+import { isSameOwner, type OwnerName, ownerNameOf, ownersNamedIn } from "./objects/owners.ts";
+import { withEditsKept } from "./objects/webhook-edits.ts";
+import { liveOwners, withOwners } from "./owner-references.ts";
+import type { StoreParts } from "./store-parts.ts";
+
+/** The codes with which a right, webhook or policy refuses a write. */
+const refusals: ReadonlySet<string> = new Set(["invalid_manifest", "permission_denied"]);
+
+interface Write {
+  readonly entry: StoredEntry;
+  readonly manifest: Mapping;
+  readonly expected: Expected;
+  /** Whether the server would refuse to undo a webhook's edit. */
+  readonly mustKeepEdits: boolean;
+}
+
+export async function writeObject(
+  { entry, manifest, expected, mustKeepEdits }: Write,
+  object: ObjectClient,
+  discovery: Discovery,
+  parts: StoreParts,
+): Promise<Written> {
+  const owners = await liveOwners(manifest, entry.ref, discovery, parts);
+  const apply = async (fields: Mapping, references: typeof owners): Promise<Written> => {
+    const sent = await withLiveClaim(withOwners(fields, references), entry, object, parts);
+    return object.apply(entry, sent, expected);
+  };
+  const last =
+    owners !== undefined || mustKeepEdits ? await object.lastWrite(entry, manifest) : undefined;
+  if (last === undefined) return apply(manifest, owners);
+
+  const { live } = last;
+  const liveUids = (live.metadata.ownerReferences ?? [])
+    .filter((reference) => names(manifest, ownerNameOf(reference)))
+    .map(({ uid }) => uid);
+  const present = owners?.filter((owner) => liveUids.includes(owner.get("uid") as string));
+  const addsOwner = present?.length !== owners?.length;
+  const dropsOwner = liveUids.length > (present?.length ?? 0);
+  const isSecondPut = live.metadata.annotations?.[revisionKey] === entry.revision;
+  // In any other write, the caller wants the manifest as it is, and the webhook may be gone.
+  const keepsEdits = last.isSame && (addsOwner || dropsOwner || isSecondPut || mustKeepEdits);
+  const fields = keepsEdits ? withEditsKept(manifest, live) : manifest;
+  const applyWithoutNewOwners = (): Promise<Written> =>
+    keepsEdits && hasFields(fields, live) ? object.leave(expected) : apply(fields, present);
+  if (dropsOwner) return apply(fields, owners);
+  if (!addsOwner) return applyWithoutNewOwners();
+  try {
+    return await apply(fields, owners);
+  } catch (error) {
+    // A user who may create an object with owners need not have the right to add them later. An
+    // owner that the last manifest did not name is the user's own change, and so must fail.
+    const earlier = appliedManifest({ ref: entry.ref, envelope: last.envelope });
+    const wasLeftOut = ownersNamedIn(manifest).every((owner) => names(earlier, owner));
+    if (!wasLeftOut || !BackendError.is(error) || !refusals.has(error.code)) throw error;
+    const warning = `its owner reference is missing, so it will not be deleted with its owner: ${error.reason}`;
+    return { ...(await applyWithoutNewOwners()), warnings: [warning] };
+  }
+}
+
+function names(manifest: Mapping, owner: OwnerName): boolean {
+  return ownersNamedIn(manifest).some((each) => isSameOwner(each, owner));
+}
