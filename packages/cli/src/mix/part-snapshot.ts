@@ -10,7 +10,7 @@ import {
   encodeSnapshot,
   type SnapshotEntry,
 } from "@engenho/sdk";
-import { mixRecordKind } from "@engenho/sdk/internal";
+import { isOnlyExpiring, mixRecordKind } from "@engenho/sdk/internal";
 import type { Part } from "./part.ts";
 import {
   decodeRecord,
@@ -93,6 +93,7 @@ export async function restoreWithRecord(
   try {
     await restore();
   } catch (error) {
+    if (isOnlyExpiring(error)) await slot.write(encodeRecord(record));
     if (body !== undefined && BackendError.from(error).outcome === "none") await slot.write(body);
     throw error;
   }

@@ -7,6 +7,7 @@ import {
   type ResourceRef,
   type StoreBackend,
 } from "@engenho/sdk";
+import { isOnlyExpiring } from "@engenho/sdk/internal";
 import type { Terminal } from "../command.ts";
 import { withProgress } from "../terminal/progress.ts";
 import { diagnosticLines } from "../stores/store-reader.ts";
@@ -69,7 +70,8 @@ async function finishDespiteSignal(
   try {
     await restore();
   } catch (cause) {
-    if (isAtomic || !BackendError.is(cause) || cause.outcome === "none") throw cause;
+    if (!BackendError.is(cause) || cause.outcome === "none") throw cause;
+    if (isAtomic || isOnlyExpiring(cause)) throw cause;
     const reason = `${cause.reason}; ${address} may be partly restored: fix the cause and ${repeatAdvice}`;
     throw new BackendError(cause.code, reason, { cause });
   } finally {

@@ -29,6 +29,8 @@ export interface Volume {
     changes: StoreChange[];
   }[];
   isLocked?: boolean;
+  /** The name of a resource that its system is about to delete. Set it before the store opens. */
+  expiring?: string;
   /** The number of requests that it has received. */
   requests: number;
 }
@@ -159,6 +161,9 @@ function driverOf(volume: Volume, onWrite: OnWrite | undefined, cascades: boolea
     load: async () => ({ entries: [...entries.values()], ...headOf(volume) }),
     put: (entry: StoredEntry, expected: Expected) => write(entry.ref, entry, expected),
     remove: (ref: ResourceRef, expected: Expected) => write(ref, undefined, expected),
+    ...(volume.expiring !== undefined && {
+      isExpiring: ({ name }: ResourceRef) => name === volume.expiring,
+    }),
     close: async () => void (volume.isLocked = false),
   };
 }
