@@ -341,6 +341,7 @@ test("a move out of a cluster departs from the order of kinds only where data wo
     ["example.com/v1", "Area", { name: "area", namespace: undefined }],
     ["v1", "ConfigMap", { name: "settings", ...ownedBy("Deployment", "web") }],
     ["apps/v1", "Deployment", { name: "web", ...ownedBy("Area", "area") }],
+    ["v1", "PersistentVolume", { name: "volume", namespace: undefined }],
     ["v1", "PersistentVolumeClaim", { name: "claim", ...ownedBy("Deployment", "web") }],
     ["v1", "Pod", { name: "malformed", ownerReferences: 7 }],
     ["v1", "Secret", { name: "token", annotations, ...ownedBy("ServiceAccount", "account") }],
@@ -367,13 +368,14 @@ test("a move out of a cluster departs from the order of kinds only where data wo
   });
   await mix({ routes: [], otherwise: target, retired: [source] });
   expect(copied).toEqual([
-    "area",
     "settings",
-    "web",
+    "volume",
     "claim",
-    "malformed",
     "account",
     "token",
+    "area",
+    "web",
+    "malformed",
     "owned",
   ]);
   expect(deleted).toEqual([
@@ -385,5 +387,6 @@ test("a move out of a cluster departs from the order of kinds only where data wo
     "owned",
     "account",
     "token",
+    "volume",
   ]);
 });

@@ -5,6 +5,7 @@ import {
   describeMisplaced,
   type Misplaced,
   misplacedError,
+  moveWarnings,
   type Survey,
   unreadableError,
 } from "@engenho/faces/internal";
@@ -56,6 +57,7 @@ export async function checkMove(
   const misplaced = survey.misplaced.filter(({ from }) => !isRefilled(from));
   if (misplaced.length > 0) {
     for (const line of summaryOf(misplaced, "would move")) onPreview?.(line);
+    if (onPreview) for (const line of await moveWarnings(misplaced)) onPreview(`warning: ${line}`);
     const kinds = [...new Set(misplaced.map(({ ref }) => ref.kind))];
     const [mistake] = await checkRoutes(parts.face, assembly.store, manifests, kinds);
     if (mistake !== undefined) refuse(`resources would move, but a route is wrong: ${mistake}`);

@@ -3,12 +3,12 @@
 import {
   BackendError,
   formatReference,
+  type KeptResource,
   managedBy,
   referenceKey,
-  type ResourceRef,
   type StoreBackend,
 } from "@engenho/sdk";
-import { checkKept } from "@engenho/sdk/internal";
+import { asMovePlan, checkKept } from "@engenho/sdk/internal";
 import type { Misplaced } from "./misplaced.ts";
 import { isContainer } from "./move-order.ts";
 import { contentOf } from "./part-content.ts";
@@ -18,7 +18,10 @@ export function mayCascade({ from }: Misplaced): boolean {
   return from.wouldKeep !== undefined;
 }
 
-/** Resolves to a `conflict` if deleting these resources could remove one that is not among them. */
+/**
+ * Resolves to a `conflict` if deleting these resources could remove one that is not among them, or
+ * destroy a disk.
+ */
 export async function cascadeError(
   part: StoreBackend,
   leaving: readonly Misplaced[],
@@ -26,10 +29,12 @@ export async function cascadeError(
   const container = leaving.find(
     ({ ref }) => isContainer(ref) && managedBy(part.capabilities, ref.kind) === "objects",
   );
-  const ref = container?.ref ?? (await keptBy(part, leaving))[0];
+  const [kept] = container === undefined ? await keptBy(part, leaving) : [];
+  const ref = (container ?? kept)?.ref;
   if (ref === undefined) return undefined;
   const problem = `${formatReference(ref)} cannot be moved out of ${part.name}, because deleting it there could delete other objects`;
-  const reason = `${problem}: route ${ref.kind} to ${part.name}`;
+  const detail = kept === undefined ? "" : ` (${kept.reason})`;
+  const reason = `${problem}${detail}: route ${ref.kind} to ${part.name}`;
   return new BackendError("conflict", reason, { verb: "open", ref });
 }
 
@@ -37,21 +42,22 @@ export async function cascadeError(
 export async function withoutOwners(moving: readonly Misplaced[]): Promise<readonly Misplaced[]> {
   const owners = new Set<Misplaced>();
   for (const [part, leaving] of Map.groupBy(moving, ({ from }) => from)) {
-    const kept = new Set((await keptBy(part, leaving)).map(referenceKey));
+    const kept = new Set((await keptBy(part, leaving)).map(({ ref }) => referenceKey(ref)));
     for (const one of leaving) if (kept.has(referenceKey(one.ref))) owners.add(one);
   }
   return moving.filter((one) => !owners.has(one));
 }
 
-async function keptBy(
+/** Those of the resources whose delete could remove one that is not among them. */
+export async function keptBy(
   part: StoreBackend,
   leaving: readonly Misplaced[],
-): Promise<readonly ResourceRef[]> {
+): Promise<readonly KeptResource[]> {
   if (part.wouldKeep === undefined) return [];
   const removing = leaving.map(({ ref }) => ref);
   const keys = new Set(removing.map(referenceKey));
   const staying = (await contentOf(part, [])).entries
     .map(({ ref }) => ref)
     .filter((ref) => !keys.has(referenceKey(ref)));
-  return checkKept((await part.wouldKeep({ removing, staying })) ?? []).map(({ ref }) => ref);
+  return checkKept((await part.wouldKeep(asMovePlan({ removing, staying }))) ?? []);
 }

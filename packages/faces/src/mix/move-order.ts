@@ -17,17 +17,36 @@ interface Link {
 /** A cluster deletes a token Secret as soon as the account in this annotation is missing. */
 const accountAnnotation = "kubernetes.io/service-account.name";
 
+/** An operator creates those that it does not find, with a new password or an empty volume. */
+const dataKinds: ReadonlySet<string> = new Set([
+  "ConfigMap",
+  "PersistentVolume",
+  "PersistentVolumeClaim",
+  "Secret",
+]);
+
 /**
- * Puts containers first, and a ServiceAccount before its tokens. Other owners keep their places,
- * because their controllers would replace a missing dependent with a new and empty one.
+ * Puts containers first, a ServiceAccount before its tokens, and data before custom resources.
+ * Other owners keep their places, because their controllers too would replace a missing dependent.
  */
 export function inCopyOrder(misplaced: readonly Misplaced[]): readonly Misplaced[] {
   const accounts = linksIn(misplaced).filter(({ isOfToken }) => isOfToken);
   const byDependent = Map.groupBy(accounts, ({ dependent }) => dependent);
-  return sortedAfter(
-    misplaced.toSorted((a, b) => Number(isContainer(b.ref)) - Number(isContainer(a.ref))),
-    (one) => byDependent.get(one)?.map(({ owner }) => owner),
+  const sorted = misplaced.toSorted(
+    (a, b) => Number(isContainer(b.ref)) - Number(isContainer(a.ref)),
   );
+  const firstCustom = sorted.find(({ ref }) => ref.kind.includes("."));
+  return sortedAfter(sorted, (one) =>
+    one === firstCustom
+      ? sorted.filter(({ ref }) => dataKinds.has(ref.kind))
+      : byDependent.get(one)?.map(({ owner }) => owner),
+  );
+}
+
+/** The resources that move into the same part as one of their owners. */
+export function movingWithOwners(misplaced: readonly Misplaced[]): ReadonlySet<Misplaced> {
+  const links = linksIn(misplaced).filter(({ owner, dependent }) => owner.to === dependent.to);
+  return new Set(links.map(({ dependent }) => dependent));
 }
 
 /**
@@ -43,7 +62,10 @@ export function inDeleteOrder(leaving: readonly Misplaced[]): readonly Misplaced
     return { earlier: dependent, later: owner };
   });
   const byLater = Map.groupBy(pairs, ({ later }) => later);
-  return sortedAfter(leaving, (one) => byLater.get(one)?.map(({ earlier }) => earlier));
+  // The delete of a volume waits for its claim.
+  const isVolume = ({ ref }: Misplaced): number => Number(ref.kind === "PersistentVolume");
+  const sorted = leaving.toSorted((a, b) => isVolume(a) - isVolume(b));
+  return sortedAfter(sorted, (one) => byLater.get(one)?.map(({ earlier }) => earlier));
 }
 
 /** Brings forward what must precede each resource. A cycle ends where it was entered. */
@@ -85,7 +107,7 @@ function nameOf({ kind, name }: ResourceRef, namespace = ""): string {
 }
 
 /** The owners that the manifest names, and the account of a token. */
-export function ownersOf({ envelope }: Misplaced): readonly Owner[] {
+export function ownersOf({ envelope }: Pick<Misplaced, "envelope">): readonly Owner[] {
   const decoder = new TextDecoder();
   try {
     const { payload } = decodeEnvelope(envelope);

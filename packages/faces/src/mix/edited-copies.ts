@@ -1,0 +1,51 @@
+/**
+ * A cluster does not store a copy as it is: its webhooks edit it, and it drops the reference to an
+ * owner that has not arrived yet.
+ */
+
+import { BackendError, managedBy, type ResourceRef, type StoreBackend } from "@engenho/sdk";
+import { keptBy } from "./cascades.ts";
+import type { Misplaced } from "./misplaced.ts";
+
+/** Whether the resource's target may edit its copy. */
+export function mayBeEdited({ full, to }: Misplaced): boolean {
+  return managedBy(to.capabilities, full.kind, full.namespace) === "objects";
+}
+
+/**
+ * Whether a copy counts although it differs from its original. A second write would undo a
+ * webhook's edit, or be refused. An original that is being deleted has been given up.
+ *
+ * @param isWritten Whether this move has made the copy, from the original's current content.
+ */
+export async function isEditedCopy(one: Misplaced, isWritten: boolean): Promise<boolean> {
+  return mayBeEdited(one) && (isWritten || (await isTerminating(one.from, one.ref)));
+}
+
+export async function isTerminating(part: StoreBackend, ref: ResourceRef): Promise<boolean> {
+  return Boolean(Object((await liveObject(part, ref))?.["metadata"]).deletionTimestamp);
+}
+
+/** Undefined if the part is not a cluster, or no longer has the resource. */
+export async function liveObject(
+  part: StoreBackend,
+  ref: ResourceRef,
+): Promise<Readonly<Record<string, unknown>> | undefined> {
+  if (managedBy(part.capabilities, ref.kind, ref.namespace) !== "objects") return undefined;
+  try {
+    return (await part.live?.(ref))?.object;
+  } catch (error) {
+    if (BackendError.is(error, "not_found")) return undefined;
+    throw error;
+  }
+}
+
+/**
+ * How to finish a move that cannot tell an earlier run's copy from another resource. Deleting the
+ * copy could take along dependents whose originals are gone.
+ */
+export async function adviceForEditedCopy(one: Misplaced): Promise<string> {
+  const isOwner = (await keptBy(one.from, [one])).length > 0;
+  const how = isOwner ? " with kubectl delete --cascade=orphan, which spares its dependents" : "";
+  return `compare the two, and if ${one.to.name} has only edited the copy, as a webhook does, delete the original from ${one.from.name}${how}`;
+}
