@@ -1,0 +1,224 @@
+/**
+ * If a restore, copy or move succeeds, then once the controllers are done, each resource exists
+ * with its content, each claim has its own volume, and no disk is gone. Otherwise the command fails
+ * or warns, and names the object.
+ */
+
+import { execFile } from "node:child_process";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { openStore } from "@engenho/cli";
+import { decodeSnapshot } from "@engenho/sdk";
+import { kubectl, serverForTests } from "@engenho/testbed";
+import { describe, expect, test } from "vitest";
+import { groupOfTests } from "../../../packages/backend-kube/test/kinds.ts";
+import type { Manifest } from "../../../packages/backend-kube/test/objects.ts";
+import { snapshotOf } from "../../../packages/backend-kube/test/support.ts";
+import { fileWith, start, temporaryDirectory } from "../../../packages/cli/test/support.ts";
+import { mix } from "../../../packages/faces/src/index.ts";
+import { type Application, createApplication } from "./application.ts";
+import { type Cluster, startCluster } from "./cluster.ts";
+
+const [a, b] = await Promise.all([startCluster(), startCluster()]);
+const client = await serverForTests(kubectl);
+
+const movable = [
+  "ConfigMap",
+  `Database.${groupOfTests}`,
+  "Deployment",
+  "Job",
+  "PersistentVolume",
+  "PersistentVolumeClaim",
+  "Secret",
+  "StatefulSet",
+];
+const containerKinds = ["Namespace", "CustomResourceDefinition"];
+
+/** The first application in a cluster brings the definition, and the others only use it. */
+async function missingContainers(cluster: Cluster, app: Application): Promise<Manifest[]> {
+  const missing: Manifest[] = [];
+  for (const each of app.containers) if (!(await cluster.other.exists(each))) missing.push(each);
+  return missing;
+}
+
+describe.skipIf(!(a && b && client))("while the controllers win every race", () => {
+  if (!(a && b && client)) return;
+  const clusters = { a, b };
+
+  /** An application, and commands whose contexts `a` and `b` lead to the clusters. */
+  async function siteOf(name: string, mayWrite?: (path: string) => boolean) {
+    const app = await createApplication(name);
+    const config = { clusters: [] as object[], users: [] as object[], contexts: [] as object[] };
+    for (const [context, cluster] of Object.entries(clusters)) {
+      await cluster.other.create(app.spare);
+      config.clusters.push({ name: context, cluster: await cluster.slowLink(name, mayWrite) });
+      config.users.push({ name: context, user: { token: cluster.token } });
+      config.contexts.push({ name: context, context: { cluster: context, user: context } });
+    }
+    const environment = { KUBECONFIG: await fileWith("kubeconfig", JSON.stringify(config)) };
+    const kinds = [...containerKinds, ...movable].join();
+    const at = (context: string) => `kube:${context}?store=${name}&kinds=${kinds}&timeout=300s`;
+    const attempt = (...args: readonly string[]) => start(args, environment).ended;
+    const engenho = async (...args: readonly string[]): Promise<string> => {
+      const { status, stderr } = await attempt(...args);
+      expect(status, stderr).toBe(0);
+      return stderr;
+    };
+    const objects = [...(await missingContainers(clusters.a, app)), ...app.objects];
+    const snapshot = await fileWith("snapshot", await snapshotOf(...objects));
+    return { app, environment, at, attempt, engenho, snapshot };
+  }
+
+  async function installed(name: string, mayWrite?: (path: string) => boolean) {
+    const site = await siteOf(name, mayWrite);
+    const output = await site.engenho("restore", site.at("a"), site.snapshot);
+    expect(output).not.toContain("warning");
+    return site;
+  }
+
+  test("a restore into an empty cluster, and one in place", async () => {
+    const writes: string[] = [];
+    const { app, at, attempt, engenho } = await installed(
+      "restored",
+      (path) => writes.push(path) > 0,
+    );
+    await app.expectWhole(a);
+    expect(writes.filter((path) => path.includes("/jobs/"))).toHaveLength(1);
+
+    const backup = join(await temporaryDirectory(), "backup");
+    await engenho("snapshot", at("a"), backup);
+    writes.length = 0;
+    await engenho("restore", at("a"), backup, "--replace");
+    expect(writes).toEqual([]);
+
+    await a.other.patch(app.set, { spec: { replicas: 1 } });
+    await a.other.delete(app.database);
+    await engenho("restore", at("a"), backup, "--replace");
+    await app.expectWhole(a);
+
+    const claim = app.claims[0] as Manifest;
+    await a.other.patch(claim, { metadata: { finalizers: ["example.com/in-use"] } });
+    await a.other.delete(claim);
+    const { status, stderr } = await attempt("restore", at("a"), backup, "--replace");
+    expect([status, stderr]).toEqual([1, expect.stringContaining("restored/data-app-0")]);
+  });
+
+  // This test brings the definition to the second cluster, so it comes before the moves.
+  test("a copy of an export", async () => {
+    const site = await installed("exported");
+    const { app, at, engenho } = site;
+    await a.settle(app.name);
+    const kinds = "statefulsets,deployments,persistentvolumeclaims,secrets,databases";
+    const directory = join(await temporaryDirectory(), "export");
+    // An exported Job names the uid of the original in its selector, so it comes from its source.
+    const items = [...app.containers, ...app.objects.filter(({ kind }) => kind === "Job")];
+    const list = JSON.stringify({ apiVersion: "v1", kind: "List", items });
+    await engenho("apply", "-f", await fileWith("rest.json", list), "--store", directory);
+    const cache = await temporaryDirectory();
+    for (const what of [[kinds], app.volumes.map(({ metadata }) => `pv/${metadata.name}`)]) {
+      const flags = [
+        "--kubeconfig",
+        a.kubeconfig,
+        "--cache-dir",
+        cache,
+        "-n",
+        app.name,
+        "-o",
+        "yaml",
+      ];
+      const { stdout } = await promisify(execFile)(client.path, ["get", ...what, ...flags]);
+      await engenho("apply", "-f", await fileWith("export.yaml", stdout), "--store", directory);
+    }
+
+    expect(await engenho("copy", directory, at("b"))).not.toContain("warning");
+    await app.expectWhole(b);
+    await app.expectWhole(a);
+  });
+
+  test.for(["the command", "mix()"])("a move by %s", async (caller) => {
+    const site = await installed(caller === "mix()" ? "program" : "moved");
+    const { app, at, attempt, environment } = site;
+    await a.settle(app.name);
+    const containers = await missingContainers(b, app);
+    for (const container of containers) await b.other.create(container);
+    await b.awaitDatabases();
+    const store = {
+      routes: [{ kinds: containerKinds, store: at("a") }],
+      otherwise: at("b"),
+      misplaced: "move",
+    };
+    const file = await fileWith(
+      "cluster.yaml",
+      JSON.stringify({ faces: [{ name: "m", protocol: "kubernetes", store }] }),
+    );
+    const namespace = await fileWith("namespace.json", JSON.stringify(app.containers[0]));
+    const move = async (): Promise<string | undefined> => {
+      if (caller === "the command") {
+        const { status, stderr } = await attempt("apply", "-f", namespace, "--store", file);
+        return status === 0 && !stderr.includes("warning") ? undefined : stderr;
+      }
+      await using from = await openStore(at("a"), { environment });
+      await using to = await openStore(at("b"), { environment });
+      const routes = [{ kinds: containerKinds, backend: from }];
+      return await mix({ routes, otherwise: to, misplaced: "move" }).then(
+        (opened) => opened.close().then(() => undefined),
+        String,
+      );
+    };
+
+    // The delete of an original claim would destroy the disk that its copy uses.
+    expect(await move()).toMatch(
+      /data-app-0 cannot be moved .* disk of PersistentVolume .*Retain/s,
+    );
+    await app.expectWhole(a);
+    for (const volume of app.volumes)
+      await a.other.patch(volume, { spec: { persistentVolumeReclaimPolicy: "Retain" } });
+    expect(await move()).toBeUndefined();
+    await a.settle(app.name);
+    await app.expectWhole(b);
+    // The first cluster's operator may have made a Secret of its own while its owner was left.
+    await using source = await openStore(at("a"), { environment });
+    const left = decodeSnapshot(await source.snapshot()).map(({ ref }) => ref.kind);
+    expect(left.filter((kind) => movable.includes(kind))).toEqual([]);
+  });
+
+  /** Stops each run after `step` writes that no earlier run has made, until one finishes. */
+  async function restoreInSteps(name: string, step: number): Promise<number> {
+    const made = new Set<string>();
+    let earlier: string[] = [];
+    let left = 0;
+    const site = await siteOf(name, (path) => {
+      // The same object's second write is a step of its own.
+      const key = `${path} ${earlier.filter((each) => each === path).length}`;
+      if (left === 0) return false;
+      earlier.push(path);
+      if (!made.has(key)) left--;
+      made.add(key);
+      return true;
+    });
+    for (let stops = 0; ; stops++) {
+      [earlier, left] = [[], step];
+      const { status, stderr } = await site.attempt(
+        "restore",
+        site.at("a"),
+        site.snapshot,
+        "--replace",
+      );
+      await clusters.a.settle(name);
+      if (status === 0) {
+        await site.app.expectWhole(clusters.a);
+        return stops;
+      }
+      expect(left, stderr).toBe(0);
+    }
+  }
+
+  test.for(process.env["SOAK"] === "true" ? [1, 2, 3, 4, 5, 6, 7, 8, 9] : [1])(
+    "a restore that is stopped after every %i of its writes, and run again",
+    async (step) => {
+      expect(await restoreInSteps(`stopped-${step}`, step)).toBeGreaterThanOrEqual(
+        Math.floor(9 / step),
+      );
+    },
+  );
+});
