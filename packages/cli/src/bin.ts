@@ -1,24 +1,17 @@
 #!/usr/bin/env node
 /**
- * The `engenho` command. It has no static imports, because an old Node would fail on them before
- * the version check.
+ * The `engenho` command. It checks the runtime's version first, because older ones cannot load the
+ * rest.
  */
 
-const [major = 0, minor = 0] = process.versions.node.split(".").map(Number);
+import { whyTooOld } from "./runtime.ts";
 
-// Both claim a version of Node, but lack the module hooks that load plugins.
-const otherRuntime = ["Bun", "Deno"].find((name) => name.toLowerCase() in process.versions);
-
-if (otherRuntime !== undefined) {
-  console.error(`engenho: this command does not run on ${otherRuntime}: start it with Node`);
-  process.exitCode = 1;
-} else if (major > 22 || (major === 22 && minor >= 19)) {
+const refusal = whyTooOld();
+if (refusal === undefined) {
   if (process.pid === 1) exitOnSignals();
   await import("./run-in-process.ts");
 } else {
-  console.error(
-    `engenho: Node 22.19 or later is required, but this is ${process.version}: upgrade Node`,
-  );
+  console.error(`engenho: ${refusal}`);
   process.exitCode = 1;
 }
 

@@ -6,11 +6,14 @@ import { dirname, extname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { BackendError } from "@engenho/sdk";
+import { otherRuntime } from "@engenho/sdk/internal";
 import { isClusterFile, readOneFace } from "../cluster-file/read-cluster-file.ts";
 import { type Command, Findings, UsageError } from "../command.ts";
 import { distinctParts } from "../mix/parts.ts";
 import { checkTestable } from "../mix/suite-plugin.ts";
 import { isSuiteInstalled, suitePackage } from "../suite-package.ts";
+
+const runtimeOptions = otherRuntime?.options ?? process.execArgv;
 
 export const runSuite: Command = {
   name: "test",
@@ -48,7 +51,7 @@ export const runSuite: Command = {
     const { args, env } = await withMixes(values, environment);
     // The suite needs its own process, because it handles signals and uncaught errors and calls
     // exit.
-    const child = spawn(process.execPath, [...process.execArgv, program, ...args], {
+    const child = spawn(process.execPath, [...runtimeOptions, program, ...args], {
       stdio: "inherit",
       env,
     });
@@ -71,7 +74,7 @@ async function refusesOptions(
   env: NodeJS.ProcessEnv,
 ): Promise<boolean> {
   const options = args.includes("--") ? args.slice(0, args.indexOf("--")) : args;
-  const child = spawn(process.execPath, [...process.execArgv, program, ...options, "--help"], {
+  const child = spawn(process.execPath, [...runtimeOptions, program, ...options, "--help"], {
     stdio: "ignore",
     env,
   });

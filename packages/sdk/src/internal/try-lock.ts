@@ -3,6 +3,7 @@
 import { createRequire } from "node:module";
 import process from "node:process";
 import { BackendError } from "../contract/index.ts";
+import { otherRuntime } from "../plugins/runtime.ts";
 
 const addonName = "fs-native-extensions";
 
@@ -40,8 +41,8 @@ export function tryLock(
 
 function loadAddon(from: string): Lock {
   const platform = `${process.platform}-${process.arch}`;
-  // Deno lacks a libuv function that the addon calls, and would exit at the first lock.
-  if ("deno" in process.versions) throw unsupported("do not work on Deno; use Node");
+  if (otherRuntime?.hasFileLocks === false)
+    throw unsupported(`do not work on ${otherRuntime.name}; use Node`);
   try {
     const require = createRequire(from);
     if (process.platform !== "linux") return lockOfPackage(require(addonName));

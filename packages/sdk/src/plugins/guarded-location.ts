@@ -11,6 +11,7 @@ import {
   type StoreLocation,
 } from "../plugin/index.ts";
 import type { PluginOrigin } from "./load-plugin.ts";
+import { runtimeAdvice } from "./runtime.ts";
 
 /** Parses an address with a plugin. */
 export function guardedLocation(
@@ -46,7 +47,7 @@ export function guardedLocation(
         store = await parsed.open(options);
       } catch (error) {
         // The built-in plugins name their directory or server themselves.
-        const named = source === "built-in" ? error : withAddress(error, address);
+        const named = source === "built-in" ? error : withAddress(withAdvice(error), address);
         throw withoutSecrets(named, address);
       }
       if (typeof store?.apply === "function") return store;
@@ -54,6 +55,13 @@ export function guardedLocation(
       throw new BackendError("unsupported", reason);
     },
   };
+}
+
+function withAdvice(error: unknown): unknown {
+  const advice = runtimeAdvice(error);
+  if (advice === undefined) return error;
+  const reason = `${BackendError.from(error).reason}; ${advice}`;
+  return new BackendError("unsupported", reason, { cause: error });
 }
 
 /** A command may open several stores, and a client library's error seldom says which one failed. */

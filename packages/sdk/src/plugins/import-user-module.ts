@@ -1,11 +1,12 @@
 /** Imports a user's subject or plugin, in TypeScript or JavaScript, without a build step. */
 
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { createRequire, registerHooks, type ResolveHookSync } from "node:module";
+import nodeModule, { createRequire, type ResolveHookSync } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { reasonOf } from "./import-failure.ts";
+import { otherRuntime, runtimeAdvice } from "./runtime.ts";
 import {
   betterTsconfig,
   defaultTsconfig,
@@ -31,7 +32,8 @@ const importers = new Set<string>();
  * Imports a module of the user's. If the user's project has no `@engenho/…` package that the module
  * imports, the command's own copy is used. TypeScript stays enabled afterwards, because the module
  * may import more files later. Its settings come from the tsconfig.json nearest to the first
- * module, unless that of the working directory has aliases or decorators which it lacks.
+ * module, unless that of the working directory has aliases or decorators which it lacks. Bun and
+ * Deno import the module by their own rules instead.
  *
  * @param url The `file:` URL of the module.
  * @param from The `import.meta.url` of a module of the command. The command's package must depend
@@ -41,13 +43,14 @@ export async function importUserModule(
   url: string,
   from: string,
 ): Promise<Record<string, unknown>> {
-  installHooks(from);
-  if (isInstalledJavaScript(url)) return await import(url);
-  const tsconfig = await (typeScript ??= enableTypeScript(url, from));
+  if (otherRuntime === undefined) installHooks(from);
+  const compiles = otherRuntime === undefined && !isInstalledJavaScript(url);
+  const tsconfig = compiles ? await (typeScript ??= enableTypeScript(url, from)) : undefined;
   try {
     return await import(url);
   } catch (cause) {
-    const advice = await adviceFor(cause, url, tsconfig, from);
+    const advice =
+      runtimeAdvice(cause) ?? (compiles ? await adviceFor(cause, url, tsconfig, from) : undefined);
     if (advice === undefined) throw cause;
     const { code } = (cause ?? {}) as NodeJS.ErrnoException;
     throw Object.assign(new Error(`${reasonOf(cause)}; ${advice}`, { cause }), { code });
@@ -79,6 +82,7 @@ function isOwnFile(url: string): boolean {
  * @throws Error With code `ERR_MODULE_NOT_FOUND` if the package is not installed there.
  */
 export function resolvePackage(name: string, parent: string, from: string): string {
+  if (otherRuntime !== undefined) return otherRuntime.resolve(name, parent);
   installHooks(from);
   return import.meta.resolve(RESOLVE_FROM + encodeURIComponent(JSON.stringify([name, parent])));
 }
@@ -141,7 +145,8 @@ async function loadTsconfigReader(from: string): Promise<TsconfigReader | undefi
 
 function installHooks(from: string): void {
   if (hasHooks) return;
-  registerHooks({ resolve: createResolveHook(from) });
+  // A named import would keep this module from loading where the function is missing.
+  nodeModule.registerHooks({ resolve: createResolveHook(from) });
   hasHooks = true;
 }
 
