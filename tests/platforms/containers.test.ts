@@ -76,11 +76,14 @@ test("with a low limit on open files, the result is inconclusive", async () => {
 });
 
 test.each([
-  { program: engenhoBin, runtime: "Bun" },
-  { program: conformanceBin, runtime: "Deno" },
-])("a runtime that calls itself $runtime is refused in one line", async ({ program, runtime }) => {
-  const claim = `data:text/javascript,process.versions.${runtime.toLowerCase()} = "1"`;
+  { program: engenhoBin, runtime: "Bun", version: "1.4.9" },
+  { program: engenhoBin, runtime: "Deno", version: "1.46.3" },
+  { program: conformanceBin, runtime: "Bun", version: "1.4.9" },
+  { program: conformanceBin, runtime: "Deno", version: "2.8.1" },
+])("$runtime $version is refused in one line", async ({ program, runtime, version }) => {
+  const claim = `data:text/javascript,process.versions.${runtime.toLowerCase()} = "${version}"`;
   const { code, output } = await node(["--import", claim, program, "--help"]);
-  expect(output).toMatch(new RegExp(`^[^\\n]*${runtime}[^\\n]*start it with Node\\n$`));
+  expect(output).toMatch(new RegExp(`^.*${runtime}.* or (?:later|newer) is .*\\n$`));
+  expect(output).toContain(version);
   expect(code).not.toBe(0);
 });

@@ -41,6 +41,7 @@ const nodeOnly = [
 
 /** The folders of the suite. Each imports only those before it. */
 const suiteFolders = [
+  "runtime",
   "subject",
   "stores",
   "checks",

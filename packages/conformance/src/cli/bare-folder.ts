@@ -2,7 +2,7 @@
 
 import { existsSync } from "node:fs";
 import { isAbsolute, join } from "node:path";
-import { shellQuote, UsageError } from "@engenho/sdk/internal";
+import { installedCommand, shellQuote, UsageError } from "@engenho/sdk/internal";
 import { hasScheme } from "@engenho/sdk/plugins";
 import { isShipped } from "../report/run-size.ts";
 import type { SubjectReport } from "../verdict/report.ts";
@@ -25,11 +25,12 @@ function sourceAdvice(folder: string): string | undefined {
     const path = join(folder, name);
     return shellQuote(isAbsolute(path) ? path : `./${path}`);
   };
+  const command = installedCommand("conformance");
   // The value of --exec is split into words again.
-  const exec = (name: string): string => `npx conformance --exec ${shellQuote(pathOf(name))}`;
+  const exec = (name: string): string => `${command} --exec ${shellQuote(pathOf(name))}`;
   if (has("package.json")) return "is a package: name its subject module";
   if (has("plugin.ts"))
-    return `holds a plugin: run npx conformance SCHEME:STORE --backend SCHEME=${pathOf("plugin.ts")}`;
+    return `holds a plugin: run ${command} SCHEME:STORE --backend SCHEME=${pathOf("plugin.ts")}`;
   if (has("driver.py")) return `holds a driver program: run ${exec("driver.py")}`;
   if (has("main.go")) return `holds a driver program: build it as driver and run ${exec("driver")}`;
   return undefined;

@@ -2,11 +2,11 @@
 
 import { existsSync } from "node:fs";
 import { relative } from "node:path";
-import { shellQuote } from "@engenho/sdk/internal";
+import { installedCommand, shellQuote } from "@engenho/sdk/internal";
 
-/** Returns `npx conformance`, or the Node command line when running from TypeScript source. */
+/** Such as `npx conformance`, or the Node command line when running from TypeScript source. */
 export function commandAsRun(script: string | undefined): string {
-  if (script?.endsWith(".ts") !== true) return "npx conformance";
+  if (script?.endsWith(".ts") !== true) return installedCommand("conformance");
   // Prefer the workspace's Node, because the system's may be too old to run TypeScript.
   const node = existsSync("node_modules/.bin/node") ? "node_modules/.bin/node" : "node";
   // Node 22 cannot parse all of the sources.

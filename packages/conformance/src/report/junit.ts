@@ -1,6 +1,7 @@
 /** Renders a report as JUnit XML: one suite per subject and profile, one test per requirement. */
 
 import { profiles } from "../requirements/requirement.ts";
+import { gapsOf } from "../runtime/gaps.ts";
 import { decides, failsRun } from "../verdict/outcome.ts";
 import type { Report, RequirementReport, SubjectReport } from "../verdict/report.ts";
 import { gapsIn } from "./gaps.ts";
@@ -132,6 +133,7 @@ function caseOf(report: Report, subject: SubjectReport, requirement: Requirement
 function suiteLines(report: Report, suite: Suite): readonly Markup[] {
   const { name, classname, cases, assuredBodyBytes } = suite;
   const { date, kit, seed, environment } = report;
+  const { runtime } = environment;
   const selection = selectionWords(report);
   const skipped = cases.filter(({ outcome }) => outcome === "skipped").length;
   const properties = {
@@ -141,6 +143,7 @@ function suiteLines(report: Report, suite: Suite): readonly Markup[] {
     ...(selection !== undefined && { selection }),
     ...(assuredBodyBytes !== undefined && { assuredBodyBytes: String(assuredBodyBytes) }),
     node: environment.node,
+    ...(runtime !== undefined && { runtime, notTested: gapsOf(runtime).join("; ") }),
     platform: `${environment.platform} ${environment.arch}`,
   };
   return [

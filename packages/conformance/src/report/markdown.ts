@@ -23,6 +23,7 @@ import {
 export function renderMarkdown(report: Report): string {
   const { words, subjects, exitStatus } = verdictOf(report);
   const { kit, date, seed, environment } = report;
+  const { node, runtime } = environment;
   const selection = selectionWords(report);
   const stopped = stoppedWords(report);
   const facts = [
@@ -31,7 +32,7 @@ export function renderMarkdown(report: Report): string {
     code(date),
     `seed ${seed}`,
     describeSize(report),
-    `Node ${code(environment.node)} on ${code(`${environment.platform} ${environment.arch}`)}`,
+    `${runtime === undefined ? `Node ${code(node)}` : code(runtime)} on ${code(`${environment.platform} ${environment.arch}`)}`,
     ...(selection === undefined ? [] : [`narrowed to ${code(selection)}`]),
     `exit status ${exitStatus}`,
   ];

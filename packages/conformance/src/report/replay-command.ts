@@ -1,11 +1,11 @@
 /** Builds the command that repeats a result. */
 
-import { shellQuote } from "@engenho/sdk/internal";
+import { installedCommand, shellQuote } from "@engenho/sdk/internal";
 import type { RunOptions } from "../run/run-options.ts";
 import type { Report, RequirementReport, SubjectReport } from "../verdict/report.ts";
 
 /** The command that takes a cluster file, and gives it to the suite as the address `mix:FILE`. */
-export const mixCommand: string = "npx engenho test";
+export const mixCommand: string = `${installedCommand("engenho")} test`;
 
 /** The settings that decide which cases a requirement runs. */
 export interface ReplaySettings {

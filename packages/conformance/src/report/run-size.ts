@@ -49,9 +49,9 @@ export function weakenedLines({ capabilities }: Pick<SubjectReport, "capabilitie
 
 /** One line for each missing hook and for each remark of a check. */
 export function untestedLines(subject: SubjectReport): string[] {
-  const { notJudged = [], address, program } = subject;
+  const { notJudged = [], missingHooks = [], address, program } = subject;
   // The user wrote no subject, so the names of its hooks need an explanation.
-  const hasNoSubjectFile = (address ?? program) !== undefined && notJudged.length > 0;
+  const hasNoSubjectFile = (address ?? program) !== undefined && missingHooks.length > 0;
   const advice =
     hasNoSubjectFile && !isShipped(subject)
       ? [

@@ -3,6 +3,7 @@
 import type { Capabilities } from "@engenho/sdk";
 import { whyNotApplicable } from "../requirements/applicability.ts";
 import type { Requirement } from "../requirements/requirement.ts";
+import { gapsOf } from "../runtime/gaps.ts";
 import { openFileGaps } from "../stores/leaks/open-files.ts";
 import { missingHook } from "../subject/missing-hook.ts";
 import { packageOf } from "../subject/package-of.ts";
@@ -12,6 +13,7 @@ import { judge } from "../verdict/judge.ts";
 import type { RequirementReport, SubjectReport } from "../verdict/report.ts";
 import { summarizeProfiles } from "../verdict/summarize-profiles.ts";
 import { describeRequirement } from "./describe-requirement.ts";
+import { currentEnvironment } from "./environment.ts";
 import { missingHooks } from "./prepare/missing-hooks.ts";
 import type { PreparedSubject } from "./prepare/prepare-subject.ts";
 
@@ -51,6 +53,7 @@ export class SubjectRecord {
       if (reason !== undefined) this.unmet.set(requirement.id, reason);
     }
     const hooks = missingHooks(prepared, this.#selected);
+    const { runtime } = currentEnvironment();
     const tested = packageOf(subject);
     this.#description = {
       // A backend without a name fails a requirement, and still gets a report.
@@ -63,6 +66,7 @@ export class SubjectRecord {
           ({ name, hook, untested }) => `${untested} (${missingHook(name, subject, hook)})`,
         ),
         ...openFileGaps(),
+        ...gapsOf(runtime).map((gap) => `${gap} (hidden on ${runtime})`),
       ],
     };
   }

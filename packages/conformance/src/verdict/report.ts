@@ -198,6 +198,8 @@ export interface SubjectReport {
 export interface Environment {
   /** The Node version, such as `24.1.0`. */
   readonly node: string;
+  /** Such as `Bun 1.5.0`, if the run was not on Node. `node` is then the version that it claims. */
+  readonly runtime?: string;
   /** The value of `process.platform`. */
   readonly platform: string;
   /** The value of `process.arch`. */

@@ -2,7 +2,7 @@
 
 import { relative } from "node:path";
 import { fileURLToPath } from "node:url";
-import { shellQuote } from "@engenho/sdk/internal";
+import { installedCommand, shellQuote } from "@engenho/sdk/internal";
 import { limitOptions, replayOptions } from "../report/replay-command.ts";
 import { explanationLines, shortTraceLines } from "../report/trace-lines.ts";
 import { type CheckOptions, resolveSettings } from "../stores/check-settings.ts";
@@ -38,7 +38,7 @@ export function failure(
     ...explanationLines(report),
     `${report.message} (seed ${seed})`,
     ...shortTraceLines(report).map((line) => `  ${line}`),
-    `Repeat: npx conformance ${[path, ...limitOptions(given), options].join(" ")}`,
+    `Repeat: ${installedCommand("conformance")} ${[path, ...limitOptions(given), options].join(" ")}`,
   ].join("\n");
   // The stack of a failed assertion points into the suite. Other stacks may point at the bug.
   const error = new Error(message, report.failureKind === "assertion" ? {} : { cause: details });

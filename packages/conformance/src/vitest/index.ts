@@ -6,6 +6,7 @@ import { weakenedLines } from "../report/run-size.ts";
 import { requirements as suite } from "../requirements/index.ts";
 import { profiles, type Requirement } from "../requirements/requirement.ts";
 import { describeRequirement } from "../run/describe-requirement.ts";
+import { currentEnvironment } from "../run/environment.ts";
 import { inProcessExecutor } from "../run/executor.ts";
 import { cleanUp, noteDirectoriesOf, noteSubject, printToStderr } from "../run/leftovers.ts";
 import { type PreparedSubject, prepareSubject } from "../run/prepare/prepare-subject.ts";
@@ -15,6 +16,7 @@ import type { RunOptions } from "../run/run-options.ts";
 import { knownBugsOf } from "../run/run-suite.ts";
 import { stagesOf } from "../run/schedule.ts";
 import { selectRequirements } from "../run/select-requirements.ts";
+import { gapLines } from "../runtime/gaps.ts";
 import {
   type CheckOptions,
   type CheckSettings,
@@ -135,6 +137,7 @@ function declareRun(
       for (const line of warningLines(name, results)) printToStderr(line);
       for (const line of weakenedLines(prepared)) printToStderr(`${name}: ${line}`);
       for (const line of untestedLines(name, untested)) printToStderr(line);
+      for (const line of gapLines(currentEnvironment().runtime)) printToStderr(line);
       if (loop.error !== undefined) throw new CannotRunError(loop.error);
     };
   });

@@ -59,6 +59,7 @@ function header(report: Report): readonly Markup[] {
   const durationMs = report.subjects.reduce((sum, subject) => sum + subject.durationMs, 0);
   const incomplete = stoppedWords(report);
   const packages = packagesOf(report).join(", ");
+  const runtime = environment.runtime ?? `Node ${environment.node}`;
   const facts = {
     ...(packages === "" ? {} : { tested: packages }),
     date: markup`<time datetime="${date}">${date.slice(0, 16).replace("T", " ")} UTC</time>`,
@@ -66,7 +67,7 @@ function header(report: Report): readonly Markup[] {
     seed: String(seed),
     size: describeSize(report),
     suite: kit.version,
-    platform: `Node ${environment.node}, ${environment.platform} ${environment.arch}, ${environment.cpus} CPUs`,
+    platform: `${runtime}, ${environment.platform} ${environment.arch}, ${environment.cpus} CPUs`,
     ...(selection === undefined ? {} : { "narrowed to": selection }),
     "exit status": String(exitStatus),
   };

@@ -6,6 +6,8 @@ import {
   defaultCapabilities,
   type TcpEndpoint,
 } from "@engenho/sdk";
+import { otherRuntime, runtimeAdvice } from "@engenho/sdk/internal";
+import { whyTooOld } from "../../runtime/too-old.ts";
 import { refuseObstacle } from "../obstacles/find-obstacle.ts";
 import { refusesConnections } from "../server-monitor.ts";
 import { whyUntestable } from "./untestable.ts";
@@ -45,6 +47,9 @@ export async function prepareSubject(
   subject: Subject,
   settings: CheckSettings,
 ): Promise<PreparedSubject> {
+  // An older Bun or Deno may load the suite, and hide more than the report would say.
+  const refusal = otherRuntime && whyTooOld();
+  if (refusal !== undefined) throw new CannotRunError(refusal);
   const running = await runningServer(subject);
   if (running === subject.endpoint) await refuseObstacle(subject, settings, { stage: "start" });
   const prepared = await openFirstStore(subject, settings);
@@ -102,6 +107,9 @@ export async function openFirstStore(
 /** Names the author's method, so that its mistake is not taken for a wrong address. */
 function whyNotOpen(error: unknown, calls: CallLog): string {
   const message = errorLine(error);
+  // The error of a plugin at an address already has this advice.
+  const advice = BackendError.is(error) ? undefined : runtimeAdvice(error);
+  if (advice !== undefined) return `${message}; ${advice}`;
   const record = calls.history.position.store?.driverCalls;
   const found = record && prove({ message, error }, record, defaultCapabilities)?.found;
   if (found === undefined) return message + placeOfMistake(error);

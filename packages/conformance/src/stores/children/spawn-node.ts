@@ -1,7 +1,7 @@
 /** Starts one of the suite's modules in another Node process. */
 
 import { type ChildProcess, type IOType, spawn } from "node:child_process";
-import { flushCompileCache } from "node:module";
+import nodeModule from "node:module";
 import type { Readable, Writable } from "node:stream";
 import { fileURLToPath } from "node:url";
 import { startDirectory } from "../../subject/start-directory.ts";
@@ -39,7 +39,8 @@ export function spawnNode<Request>(
   const stdio: IOType[] = ["ignore", stdout, stderr, "pipe", "pipe"];
   if (hasCheckpoints) stdio.push("pipe");
   // Node saves its compile cache only at the exit, so each child would compile the suite again.
-  flushCompileCache();
+  // Not every runtime has one.
+  nodeModule.flushCompileCache?.();
   const child = spawn(command, args, { stdio, detached: leadsGroup, cwd: startDirectory() });
   // Without free descriptors there are no pipes, and the process emits an error.
   const pipes = child.stdio as readonly unknown[] | undefined;

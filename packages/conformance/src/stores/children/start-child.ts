@@ -149,7 +149,8 @@ export async function startChild<Request, Reply>(
 /** Node cannot set a limit itself. This one is soft, so that it can be lifted, and in blocks. */
 function limitCommand(bytes: number | undefined): string[] {
   if (bytes === undefined) return [];
-  return ["sh", "-c", `ulimit -S -f ${Math.floor(bytes / 512)} && exec "$@"`, "sh"];
+  // Node ignores the signal of this limit by itself, but another runtime may die of it.
+  return ["sh", "-c", `trap '' XFSZ; ulimit -S -f ${Math.floor(bytes / 512)} && exec "$@"`, "sh"];
 }
 
 /** Starting a child is the suite's work, so it has its own time limit instead of the check's. */

@@ -1,8 +1,9 @@
 /** Lets a child process see the calls of `node:fs`. */
 
-import fs from "node:fs";
+import type { PathLike } from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
 import { fileURLToPath } from "node:url";
+import { fs, runtime } from "../../runtime/current.ts";
 import {
   type Call,
   copyInSteps,
@@ -70,7 +71,7 @@ function describe(name: string, [first, second, third]: readonly unknown[]): Fil
     const { flag = "w", mode } = (third ?? {}) as { flag?: string; mode?: unknown };
     return { name, path: pathOf(first), flags: flag, mode };
   }
-  if (name === "copyFile" && first !== second && fs.existsSync(first as fs.PathLike)) {
+  if (name === "copyFile" && first !== second && fs.existsSync(first as PathLike)) {
     const isExclusive = (Number(third) & fs.constants.COPYFILE_EXCL) !== 0;
     return { name, path: pathOf(second), flags: isExclusive ? "wx" : "w", mode: undefined };
   }
@@ -109,12 +110,16 @@ function wrap(
 
 /** Call it before other modules load, because they may keep the functions that they find. */
 export async function interceptFileCalls(): Promise<void> {
-  // Node does not export the class of file handles.
-  const handle = await fs.promises.open(process.execPath);
-  wrap(Object.getPrototypeOf(handle) as object, "handle");
-  await handle.close();
   wrap(fs, "sync", { rm: removeInSteps });
   wrap(fs, "callback", { writeFile: writeFileInSteps, cp: copyInSteps });
   wrap(fs.promises, "promise", { cp: copyInSteps });
   syncBuiltinESMExports();
+  // Node does not export the class of file handles. This comes last, because opening one fixes
+  // the named exports on Deno.
+  const handle = await fs.promises.open(process.execPath);
+  wrap(Object.getPrototypeOf(handle) as object, "handle");
+  await handle.close();
+  runtime?.followFileCalls((replaced) => {
+    notify(replaced === undefined ? "write" : "writeFile", [replaced]);
+  });
 }

@@ -3,8 +3,9 @@
  * system calls in native code, where the suite cannot pause between them.
  */
 
-import fs from "node:fs";
+import type { CopyOptions, PathLike, RmOptions, WriteFileOptions } from "node:fs";
 import { join } from "node:path";
+import { fs } from "../../runtime/current.ts";
 
 export type Call = (args: readonly unknown[]) => unknown;
 export type Wrapper = (call: Call, args: readonly unknown[]) => unknown;
@@ -18,10 +19,10 @@ export function isContent(data: unknown): boolean {
 export function writeFileInSteps(call: Call, args: readonly unknown[]): unknown {
   const [path, data, options] = args.slice(0, -1);
   const callback = args.at(-1);
-  const { flag, mode, signal } = (options ?? {}) as Exclude<fs.WriteFileOptions, string | null>;
+  const { flag, mode, signal } = (options ?? {}) as Exclude<WriteFileOptions, string | null>;
   const opensFile = typeof path !== "number" && isContent(data) && signal?.aborted !== true;
   if (!opensFile || typeof callback !== "function") return call(args);
-  return fs.open(path as fs.PathLike, flag || "w", mode, (openError, descriptor) => {
+  return fs.open(path as PathLike, flag || "w", mode, (openError, descriptor) => {
     if (openError !== null) return callback(openError);
     const close = (error: unknown): void =>
       fs.close(descriptor, (closeError) => callback(error ?? closeError));
@@ -32,19 +33,19 @@ export function writeFileInSteps(call: Call, args: readonly unknown[]): unknown 
 /** For the asynchronous forms. Node 26 copies a directory natively unless there is a filter. */
 export function copyInSteps(call: Call, args: readonly unknown[]): unknown {
   const [from, to, ...rest] = args;
-  const options = (typeof rest[0] === "function" ? {} : rest.shift()) as fs.CopyOptions | undefined;
+  const options = (typeof rest[0] === "function" ? {} : rest.shift()) as CopyOptions | undefined;
   return call([from, to, { ...options, filter: options?.filter ?? (() => true) }, ...rest]);
 }
 
 /** For the synchronous form, which is native from Node 24 on. */
 export function removeInSteps(call: Call, args: readonly unknown[]): unknown {
-  const [path, options] = args as readonly [fs.PathLike, fs.RmOptions?];
+  const [path, options] = args as readonly [PathLike, RmOptions?];
   if (options?.recursive === true)
     for (const child of childrenOf(path)) fs.rmSync(child, { ...options, force: true });
   return call(args);
 }
 
-function childrenOf(path: fs.PathLike): readonly string[] {
+function childrenOf(path: PathLike): readonly string[] {
   try {
     if (!fs.lstatSync(path).isDirectory()) return [];
     const directory = fs.realpathSync.native(path);

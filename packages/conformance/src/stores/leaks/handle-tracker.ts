@@ -7,6 +7,9 @@ import type { Socket } from "node:net";
 import { relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Worker } from "node:worker_threads";
+import { followChannels } from "../../runtime/channel-handles.ts";
+import { runtime } from "../../runtime/current.ts";
+import type { AnyFunction, NewHandle } from "../../runtime/runtime.ts";
 import { currentScope, type RequirementScope, type LiveHandle } from "./requirement-scope.ts";
 
 /** Types of asynchronous resources that Node destroys the moment they are closed. */
@@ -51,15 +54,39 @@ const hook = createHook({
   },
 });
 
+runtime?.install();
+
+/** Returns the functions that stop it. */
+function followHandles(): readonly (() => void)[] {
+  if (runtime !== undefined) return [runtime.followTimers(onHandle), followChannels(onHandle)];
+  hook.enable();
+  return [() => hook.disable()];
+}
+
+/** Without hooks, nothing reports the end of a timer, so a scope drops ended ones this often. */
+const handlesPerSweep = 1_000;
+
+function onHandle(handle: NewHandle, below: AnyFunction): void {
+  const scope = currentScope();
+  if (scope === undefined || scope.ended) return;
+  const { handles } = scope;
+  if (handles.size % handlesPerSweep === 0)
+    for (const [key, each] of handles) if (each.timer && !each.isAlive?.()) handles.delete(key);
+  const origin = captureOrigin(handle.timer ? timerFrames : mostFrames, below);
+  handles.set(handle, { ...handle, origin });
+}
+
 // A worker's async resource lives until garbage collection, so check the worker's own state.
 function onWorker(message: unknown): void {
   const scope = currentScope();
   if (scope === undefined || scope.ended) return;
   const { worker } = message as { worker: Worker };
+  let hasExited = false;
+  worker.once("exit", () => (hasExited = true));
   scope.handles.set(worker, {
     what: "a worker thread",
-    origin: captureOrigin(mostFrames),
-    isAlive: () => worker.threadId !== -1,
+    origin: captureOrigin(mostFrames, onWorker),
+    isAlive: () => !hasExited && worker.threadId !== -1,
   });
 }
 
@@ -72,7 +99,7 @@ function onHttpRequest(message: unknown): void {
   const { agent } = request;
   if (agent === undefined) return;
   const scope = currentScope();
-  const origin = captureOrigin(timerFrames);
+  const origin = captureOrigin(timerFrames, onHttpRequest);
   request.once("socket", (socket) => {
     borrowers.get(socket)?.handles.delete(socket);
     borrowers.set(socket, scope);
@@ -87,13 +114,14 @@ function onHttpRequest(message: unknown): void {
 }
 
 let users = 0;
+let stoppers: readonly (() => void)[] = [];
 
 /** Records the handles of every scope until the returned function is called. */
 export function trackHandles(): () => void {
   if (users++ === 0) {
     // Node creates these streams on first use. Do that now, so that they are not reported as leaks.
     void [process.stdout, process.stderr];
-    hook.enable();
+    stoppers = followHandles();
     subscribe("http.client.request.created", onHttpRequest);
     subscribe("worker_threads", onWorker);
   }
@@ -102,7 +130,7 @@ export function trackHandles(): () => void {
     if (released) return;
     released = true;
     if (--users > 0) return;
-    hook.disable();
+    for (const stop of stoppers) stop();
     unsubscribe("http.client.request.created", onHttpRequest);
     unsubscribe("worker_threads", onWorker);
     owners.clear();
@@ -158,11 +186,14 @@ function describeOrigin(frames: readonly string[]): string {
   return ` made at ${displayPlace(first)}${via}`;
 }
 
-function captureOrigin(frames: number): { readonly stack?: string } {
+function captureOrigin(
+  frames: number,
+  below: AnyFunction = captureOrigin,
+): { readonly stack?: string } {
   const origin: { stack?: string } = {};
   const limit = Error.stackTraceLimit;
   Error.stackTraceLimit = frames;
-  Error.captureStackTrace(origin, captureOrigin);
+  Error.captureStackTrace(origin, below);
   Error.stackTraceLimit = limit;
   return origin;
 }
@@ -170,7 +201,7 @@ function captureOrigin(frames: number): { readonly stack?: string } {
 /** The places in a stack, innermost first: `file:///…/driver.ts:12:5`, `node:net:1105:8`. */
 export function stackFrames(stack: string): string[] {
   // A stack begins with the message, on which the pattern below could take quadratic time.
-  return (stack.match(/^ +at .*/gm) ?? []).flatMap((line) => {
+  return ((runtime?.asNodeStack(stack) ?? stack).match(/^ +at .*/gm) ?? []).flatMap((line) => {
     const place = /((?:file:|node:|\/|[A-Za-z]:\\)[^()]*:\d+:\d+)\)?$/.exec(line)?.[1];
     return place === undefined || place.replace(/:\d+:\d+$/, "").endsWith(ownFile) ? [] : [place];
   });
@@ -188,9 +219,10 @@ function isInternal(place: string): boolean {
  */
 function isRuntimeTimer(frames: readonly string[]): boolean {
   const caller = frames.find((place) => !/^node:(?:internal\/)?(?:timers|async_hooks)/.test(place));
-  return (
-    caller !== undefined && (isInternal(caller) || caller.includes("/node_modules/fast-check/"))
-  );
+  if (caller === undefined) return false;
+  // A tail call may have removed the author's frame, so the stack counts only where it has to.
+  if (isInternal(caller)) return runtime?.showsOwnTimers ?? true;
+  return caller.includes("/node_modules/fast-check/");
 }
 
 /** A socket of the global `fetch`, which cannot be closed, or one that `onHttpRequest` follows. */

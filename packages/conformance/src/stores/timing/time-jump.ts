@@ -1,6 +1,7 @@
 /** Simulates a long idle period for the stores of one requirement. */
 
 import { setTimeout as sleep } from "node:timers/promises";
+import { runtime } from "../../runtime/current.ts";
 import { pendingTimers } from "../leaks/handle-tracker.ts";
 import { currentScope, noteProgress, type RequirementScope } from "../leaks/requirement-scope.ts";
 import { SkipSignal } from "../skip-signal.ts";
@@ -11,6 +12,7 @@ let restoreClocks = (): void => {};
 
 /** Node has no public way to read or shorten a delay, so this uses a private field. */
 function fireEarly(timer: NodeJS.Timeout, delay: number): void {
+  if (runtime !== undefined) return runtime.fireEarly(timer);
   Reflect.set(timer, "_idleTimeout", 1);
   timer.refresh();
   Reflect.set(timer, "_idleTimeout", delay);

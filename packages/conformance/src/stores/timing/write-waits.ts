@@ -1,6 +1,7 @@
 /** Notices when a write begins to wait, which is when its unfinished state can be copied. */
 
 import { AsyncLocalStorage, createHook } from "node:async_hooks";
+import { runtime } from "../../runtime/current.ts";
 
 const writes = new AsyncLocalStorage<WriteWaits>();
 
@@ -26,13 +27,22 @@ export class WriteWaits {
   /** Resolves when the write ends, or begins another wait. */
   async next(written: Promise<unknown>): Promise<void> {
     const waiting = Promise.withResolvers<void>();
-    const hook = createHook({
-      init: (_id, type) => {
-        if (waits.has(type) && writes.getStore() === this) waiting.resolve();
-      },
-    });
-    if (this.#left-- > 0) hook.enable();
+    const onWait = (): void => {
+      if (writes.getStore() === this) waiting.resolve();
+    };
+    const stop = this.#left-- > 0 ? followWaits(onWait) : undefined;
     await Promise.race([Promise.allSettled([written]), waiting.promise]);
-    hook.disable();
+    stop?.();
   }
+}
+
+/** Returns a function that stops it. */
+function followWaits(listener: () => void): () => void {
+  if (runtime !== undefined) return runtime.followTimers(listener);
+  const hook = createHook({
+    init: (_id, type) => {
+      if (waits.has(type)) listener();
+    },
+  }).enable();
+  return () => void hook.disable();
 }
