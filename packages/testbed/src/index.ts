@@ -28,6 +28,7 @@ export {
   kubectl,
 } from "./servers/kubernetes.ts";
 export { nomad } from "./servers/nomad.ts";
+export { bun, deno, runtimeVariables } from "./servers/runtimes.ts";
 export { type FoundServer, findServer, ServerMissingError } from "./servers/find-server.ts";
 export type { ServerKind } from "./servers/server-kind.ts";
 export { serverForTests } from "./servers/server-for-tests.ts";

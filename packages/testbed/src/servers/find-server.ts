@@ -8,6 +8,7 @@ import { delimiter, join } from "node:path";
 import { cachedCondaProgram, installConda } from "./conda-package.ts";
 import { debianVersion, unpackDebian } from "./debian-package.ts";
 import { cachedGoProgram, goBuild } from "./go-build.ts";
+import { cachedNpmProgram, installNpm } from "./npm-package.ts";
 import type { ServerKind } from "./server-kind.ts";
 import { isOlder, versionOf } from "./version.ts";
 
@@ -65,7 +66,7 @@ export async function findServer(
       reasons.push(`${source.title}: ${error instanceof Error ? error.message : String(error)}`);
     }
   }
-  const wanted = kind.conda === undefined ? `${minimum} or later` : kind.conda.version;
+  const wanted = (kind.conda ?? kind.npm)?.version ?? `${minimum} or later`;
   throw new ServerMissingError(
     `no ${kind.name} of version ${wanted} (${reasons.join("; ")}); ` +
       `install ${installerOf(kind)}, or set ${kind.variable} to the path of the program`,
@@ -74,6 +75,7 @@ export async function findServer(
 
 function installerOf(kind: ServerKind): string {
   if (kind.go !== undefined) return "Go";
+  if (kind.npm !== undefined) return "npm";
   return kind.conda === undefined ? kind.name : "micromamba";
 }
 
@@ -98,7 +100,7 @@ function sourcesOf(
   minimum: string,
   environment: NodeJS.ProcessEnv,
 ): ReadonlyMap<string, Source> {
-  const { go, conda } = kind;
+  const { go, conda, npm } = kind;
   const sources = new Map<string, Source>();
   if (go !== undefined) {
     sources.set("cache", cacheSource(cachedGoProgram(kind.name, go, environment)));
@@ -108,7 +110,14 @@ function sourcesOf(
       find: () => goBuild(kind.name, go, environment),
     });
   }
-  if (conda === undefined) {
+  if (npm !== undefined) {
+    sources.set("cache", cacheSource(cachedNpmProgram(kind.name, npm, environment)));
+    sources.set("npm", {
+      title: "npm",
+      isSlow: true,
+      find: () => installNpm(kind.name, npm, environment),
+    });
+  } else if (conda === undefined) {
     sources.set("path", {
       title: "PATH",
       isSlow: false,

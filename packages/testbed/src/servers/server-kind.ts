@@ -6,7 +6,7 @@ export interface ServerKind {
   readonly name: string;
   /**
    * The environment variable that selects the program: a path, or the name of a source (`cache`,
-   * `go`, `conda`, `path`, `debian`). The same name with the suffix `_MINIMUM` overrides
+   * `go`, `conda`, `npm`, `path`, `debian`). The same name with the suffix `_MINIMUM` overrides
    * `minimumVersion`.
    */
   readonly variable: string;
@@ -28,6 +28,8 @@ export interface ServerKind {
    * not pinned.
    */
   readonly conda?: CondaPackage;
+  /** Its maker's package on npm. Like a conda package, it rules out PATH. */
+  readonly npm?: NpmPackage;
   /** Its Debian package, if there is one. */
   readonly debian?: {
     readonly package: string;
@@ -56,4 +58,12 @@ export interface CondaPackage {
   readonly program?: string;
   /** Whether the program needs the other files of its package. Default: false. */
   readonly keepsAllFiles?: boolean;
+}
+
+/** One exact version of an npm package that holds a program for this platform. */
+export interface NpmPackage {
+  readonly package: string;
+  readonly version: string;
+  /** The path of the executable inside the package, such as `bin/bun`. */
+  readonly program: string;
 }

@@ -6,6 +6,7 @@ import { minio } from "./minio.ts";
 import { mysql, mysqldump } from "./mysql.ts";
 import { nomad } from "./nomad.ts";
 import { oldestPostgres, pgbouncer, postgres } from "./postgres.ts";
+import { bun, deno } from "./runtimes.ts";
 import type { ServerKind } from "./server-kind.ts";
 import { valkey } from "./valkey.ts";
 
@@ -34,5 +35,7 @@ export const serverKinds: readonly ServerKind[] =
         pgbouncer,
         mysql,
         mysqldump,
+        bun,
+        deno,
       ]
     : [etcd, nomad, valkey, minio, postgres];
