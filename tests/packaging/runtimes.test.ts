@@ -1,0 +1,177 @@
+/** The packed packages on Bun and Deno: the commands, the libraries, and the suite's mutants. */
+
+import { cp, mkdir, mkdtemp, readFile, rm, symlink } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { delimiter, join } from "node:path";
+import type { Report } from "@engenho/conformance";
+import { mutants, soundSubjects } from "@engenho/conformance/mutants";
+import { bun, deno, runtimeVariables, serverForTests } from "@engenho/testbed";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { type CommandResult, runCommand } from "../run-command.ts";
+import { installTarballs } from "./install-tarballs.ts";
+import { newcomersEnvironment } from "./newcomers-environment.ts";
+import { realKubectl, serve } from "./serve.ts";
+import { partWith } from "./suite-part.ts";
+
+const repository = join(import.meta.dirname, "../..");
+const isSoak = process.env["SOAK"] === "true";
+
+const runtimes = [
+  {
+    name: "Bun",
+    program: await serverForTests(bun),
+    run: "bun",
+    start: "bunx --bun ",
+    plugin: "./bun-sqlite.ts",
+    peer: "dir:./peer",
+    hidden: [] as readonly string[],
+  },
+  {
+    name: "Deno",
+    program: await serverForTests(deno),
+    run: "deno run -A --unstable-kv",
+    start: "deno run -A --unstable-kv node_modules/.bin/",
+    plugin: "./deno-kv.ts",
+    peer: "memory:",
+    // Its `writeSync` throws instead of writing a part, as the report says.
+    hidden: ["file-ignores-short-append", "file-ignores-short-copy"],
+  },
+];
+
+/** The requirements for kills, files, locks, idle time and unfinished requests. */
+const sensitive = /^(?:DUR-00[13]|DUR-02[6-9]|CORE-017|CORE-120|CONC-018|WATCH-038|EXT-022)$/;
+const chosen = mutants.filter(({ breaks, leaks }) => isSoak || leaks || sensitive.test(breaks[0]));
+
+let project: string;
+let environment: NodeJS.ProcessEnv;
+
+beforeAll(async () => {
+  project = await mkdtemp(join(tmpdir(), "engenho-runtimes-"));
+  await installTarballs(project, []);
+  await cp(join(import.meta.dirname, "runtimes"), project, { recursive: true });
+  await cp(join(repository, "examples/bun-sqlite/plugin.ts"), join(project, "bun-sqlite.ts"));
+  const [bin, temporary] = [join(project, "bin"), join(project, "tmp")];
+  for (const directory of [bin, temporary]) await mkdir(directory);
+  for (const { program } of runtimes)
+    if (program !== undefined) await symlink(program.path, join(bin, program.name));
+  await symlink("bun", join(bin, "bunx"));
+  const newcomers = await newcomersEnvironment();
+  environment = {
+    ...newcomers,
+    ...runtimeVariables(temporary),
+    PATH: [bin, newcomers["PATH"]].join(delimiter),
+    NODE_OPTIONS: undefined,
+    TMPDIR: temporary,
+    XDG_CACHE_HOME: temporary,
+  };
+});
+
+afterAll(() => rm(project, { recursive: true, force: true }));
+
+function shell(script: string, ...args: readonly string[]): Promise<CommandResult> {
+  return runCommand("bash", ["-euc", script, "bash", ...args], project, environment);
+}
+
+describe.for(runtimes)("$name", ({ name, program, run, start, plugin, peer, hidden }) => {
+  const backend = `--backend mine=${plugin}`;
+  const conformance = `${start}conformance`;
+
+  describe.skipIf(program === undefined)("from the tarballs", () => {
+    test("its own backend passes in workers, and each report names the gaps", async () => {
+      const part = partWith("CORE-017", "DUR-0(01|12|26|28)", "WATCH-038");
+      const options = `${backend} --workers 2 --report ${name} ${isSoak ? "" : "--quick"}`;
+      const { code, output } = await shell(`${conformance} mine:./a ${options} "$@"`, ...part);
+      expect(code, output).toBe(0);
+      const read = (ending: string): Promise<string> =>
+        readFile(join(project, name, `conformance.${ending}`), "utf8");
+      const { environment: platform, subjects } = JSON.parse(await read("json")) as Report;
+      const runtime = `${name} ${program?.version}`;
+      expect(platform.runtime).toBe(runtime);
+      expect(subjects[0]?.requirements.filter(({ status }) => status !== "passed")).toEqual([]);
+      for (const text of [
+        output,
+        ...(await Promise.all(["json", "md", "html", "xml"].map(read))),
+      ]) {
+        expect(text).toContain(runtime);
+        expect(text).toContain("leaks of watchers");
+      }
+    });
+
+    test("engenho test runs the suite, and interop exchanges snapshots", async () => {
+      const { code, output } = await shell(`
+        ${start}engenho test mine:./b ${backend} --filter CORE-001
+        ${conformance} interop mine:./b ${peer} ${backend}`);
+      expect(code, output).toBe(0);
+      expect(output).toContain("Nothing differs");
+    });
+
+    test.skipIf(realKubectl === undefined)("openStore reads what kubectl wrote", async () => {
+      const address = `mine:./served-${name}`;
+      const script = `exec ${start}engenho serve ${address} ${backend} --port 0`;
+      const served = await serve(script, project, environment);
+      await served.kubectl("create", "configmap", "greeting", "--from-literal=to=world");
+      await served.stop();
+      const read = await shell(`ENGENHO_BACKENDS=mine=${plugin} ${run} open-store.ts ${address}`);
+      expect(read).toEqual({ code: 0, output: "greeting\n" });
+    });
+
+    test("runSuite finds each kind of leak and stray error, and no false ones", async () => {
+      const { code, output } = await shell(`${run} habits.ts`);
+      expect(code, output).toBe(0);
+      const { closed, leaked, strays } = JSON.parse(output) as Record<string, object>;
+      const { file, ...handles } = leaked as Record<string, string>;
+      expect(new Set(Object.values(closed ?? {})), output).toEqual(new Set(["conformant"]));
+      expect(file).toContain("leaked the open file journal");
+      for (const [habit, message] of Object.entries(handles))
+        expect(message, habit).toMatch(/^leaked a [\w ]+ made at habits\.ts:\d+/);
+      expect(strays).toEqual([expect.stringMatching(/stray$/), "uncaught error: stray"]);
+    });
+
+    test.for(["timer", "sleep"])("a %s fires early in an idle period", async (wait) => {
+      const options = "--filter WATCH-038 --quick";
+      const { code, output } = await shell(`WAIT=${wait} ${conformance} ./idle.ts ${options}`);
+      expect(output).toContain("the backend is closed");
+      expect(code).toBe(1);
+    });
+
+    test.for([
+      ["own call", 1],
+      ["named import", 1],
+      ["rename", 0],
+    ] as const)("a kill during a save by %s gives status %i", async ([way, status]) => {
+      const script = `SAVE="$1" ${conformance} ./one-file.ts --filter DUR-026 --quick`;
+      const { code, output } = await shell(script, way);
+      expect(code, output).toBe(status);
+    });
+
+    test("the printed command repeats a failure on this runtime", async () => {
+      const first = await shell(`WAIT=timer ${conformance} ./idle.ts --filter WATCH-038 --quick`);
+      const replay = new RegExp(`${conformance} .*--seed.*`).exec(first.output)?.[0];
+      const { code, output } = await shell(`WAIT=timer ${replay}`);
+      expect(code, first.output + output).toBe(1);
+      expect(output).toContain(`Not tested on ${name}`);
+    });
+
+    test("runSuite refuses an older version", async () => {
+      const { code, output } = await shell(`${run} older-version.ts`);
+      expect(output).toMatch(new RegExp(`this is ${name} 1.0.0; \\S+ or newer is needed`));
+      expect(code).toBe(1);
+    });
+
+    test.for(["conformance mine:./c --smoke", "engenho serve mine:./c --port 0"])(
+      "on Node, %s says which runtime the plugin needs",
+      async (command) => {
+        const { code, output } = await shell(`node node_modules/.bin/${command} ${backend}`);
+        expect(output.split(`it needs ${name}: start this command with`), output).toHaveLength(2);
+        expect(code).not.toBe(0);
+      },
+    );
+
+    const killable = chosen.map(({ id }) => id).filter((id) => !hidden.includes(id));
+    const correct = isSoak ? soundSubjects.map((subject) => subject.name) : [];
+    test.for([...killable, ...correct])("judges %s as on Node", async (id) => {
+      const { output } = await shell(`${run} judge.ts "$1"`, id);
+      expect(output.trim().split("\n").at(-1), output).toBe("[]");
+    });
+  });
+});
