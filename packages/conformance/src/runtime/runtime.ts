@@ -21,7 +21,7 @@ export type HandleListener = (handle: NewHandle, below: AnyFunction) => void;
  *
  * @param replaced The file, if the call replaces its whole content in place.
  */
-export type FileListener = (replaced: unknown) => void;
+type FileListener = (replaced: unknown) => void;
 
 export interface Runtime {
   /** Whether `followTimers` also reports those that the runtime's built-in modules create. */
