@@ -24,7 +24,7 @@ const runtimes = [
     start: "bunx --bun ",
     plugin: "./bun-sqlite.ts",
     peer: "dir:./peer",
-    hidden: [] as readonly string[],
+    differing: [] as readonly string[],
   },
   {
     name: "Deno",
@@ -33,8 +33,13 @@ const runtimes = [
     start: "deno run -A --unstable-kv node_modules/.bin/",
     plugin: "./deno-kv.ts",
     peer: "memory:",
-    // Its `writeSync` throws instead of writing a part, as the report says.
-    hidden: ["file-ignores-short-append", "file-ignores-short-copy"],
+    differing: [
+      // Its `writeSync` throws after a short write, which the report lists as a gap.
+      "file-ignores-short-append",
+      "file-ignores-short-copy",
+      // Its HTTP client repeats a request, which fails the requirement before this bug shows.
+      "error-reply-had-no-effect",
+    ],
   },
 ];
 
@@ -72,7 +77,7 @@ function shell(script: string, ...args: readonly string[]): Promise<CommandResul
   return runCommand("bash", ["-euc", script, "bash", ...args], project, environment);
 }
 
-describe.for(runtimes)("$name", ({ name, program, run, start, plugin, peer, hidden }) => {
+describe.for(runtimes)("$name", ({ name, program, run, start, plugin, peer, differing }) => {
   const backend = `--backend mine=${plugin}`;
   const conformance = `${start}conformance`;
 
@@ -167,7 +172,7 @@ describe.for(runtimes)("$name", ({ name, program, run, start, plugin, peer, hidd
       },
     );
 
-    const killable = chosen.map(({ id }) => id).filter((id) => !hidden.includes(id));
+    const killable = chosen.map(({ id }) => id).filter((id) => !differing.includes(id));
     const correct = isSoak ? soundSubjects.map((subject) => subject.name) : [];
     test.for([...killable, ...correct])("judges %s as on Node", async (id) => {
       const { output } = await shell(`${run} judge.ts "$1"`, id);

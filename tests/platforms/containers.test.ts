@@ -77,9 +77,9 @@ test("with a low limit on open files, the result is inconclusive", async () => {
 
 test.each([
   { program: engenhoBin, runtime: "Bun", version: "1.4.9" },
-  { program: engenhoBin, runtime: "Deno", version: "1.46.3" },
+  { program: engenhoBin, runtime: "Deno", version: "2.9.5" },
   { program: conformanceBin, runtime: "Bun", version: "1.4.9" },
-  { program: conformanceBin, runtime: "Deno", version: "2.8.1" },
+  { program: conformanceBin, runtime: "Deno", version: "2.9.5" },
 ])("$runtime $version is refused in one line", async ({ program, runtime, version }) => {
   const claim = `data:text/javascript,process.versions.${runtime.toLowerCase()} = "${version}"`;
   const { code, output } = await node(["--import", claim, program, "--help"]);

@@ -1,7 +1,7 @@
 /** The runtime of this process. It imports nothing, because an old one cannot load the rest. */
 
 /** Each claims a version of Node, so only its own counts. */
-const oldestVersions = { Bun: "1.5", Deno: "2.9" };
+const oldestVersions = { Bun: "1.5", Deno: "2.9.6" };
 
 const other = Object.entries(oldestVersions).find(([each]) => versionOf(each) !== "");
 const [name, oldest] = other ?? ["Node", "22.19"];
@@ -11,12 +11,15 @@ export const runtime: string = `${name} ${versionOf(name)}`;
 
 /** Says what to do, if this version is too old. */
 export function whyTooOld(): string | undefined {
-  const [major = 0, minor = 0] = versionOf(name).split(".").map(Number);
-  const [oldestMajor = 0, oldestMinor = 0] = oldest.split(".").map(Number);
-  if (major > oldestMajor || (major === oldestMajor && minor >= oldestMinor)) return undefined;
+  if (rankOf(versionOf(name)) >= rankOf(oldest)) return undefined;
   return `${name} ${oldest} or later is required, but this is v${versionOf(name)}: upgrade ${name}`;
 }
 
 function versionOf(runtimeName: string): string {
   return process.versions[runtimeName.toLowerCase()] ?? "";
+}
+
+function rankOf(version: string): number {
+  const [major = 0, minor = 0, patch = 0] = version.split(".").map((part) => parseInt(part, 10));
+  return (major * 1_000 + minor) * 1_000 + patch;
 }

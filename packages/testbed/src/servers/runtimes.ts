@@ -21,7 +21,7 @@ export const bun: ServerKind = {
 export const deno: ServerKind = {
   name: "deno",
   variable: "ENGENHO_DENO",
-  minimumVersion: "2.9.0",
+  minimumVersion: "2.9.6",
   versionArguments: ["--version"],
   versionPattern: /^deno (\S+)/,
   isSlowToBuild: true,
