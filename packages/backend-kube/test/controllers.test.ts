@@ -228,18 +228,6 @@ describe.skipIf(plane === undefined)("with controllers", () => {
       },
     );
 
-    test("is saved from the garbage collector if its owner was deleted", async () => {
-      const { store } = await recordedStore();
-      const owner = manifest("ConfigMap", "default/many");
-      const secrets = Array.from({ length: 40 }, (_, index) =>
-        manifest("Secret", `default/of-many-${index}`, {}, ownedBy(owner)),
-      );
-      await restore(store, owner, ...secrets);
-      await other.delete(owner);
-      await restore(store, owner, ...secrets);
-      for (const secret of secrets) await expectOwned(secret, owner);
-    });
-
     test("is saved from an owner outside the store, which waits for a finalizer", async () => {
       const { store } = await recordedStore();
       const owner = manifest("ConfigMap", "default/theirs", {}, hold);

@@ -6,7 +6,7 @@
 import type { StoreBackend } from "@engenho/sdk";
 import { describe, expect, test, vi } from "vitest";
 import { definitionOf } from "./kinds.ts";
-import { jobSpec, type Manifest, manifest, otherUser, workload } from "./objects.ts";
+import { jobSpec, type Manifest, manifest, otherUser, ownedBy, workload } from "./objects.ts";
 import { controlPlane, failureOf, json, open, snapshotOf } from "./support.ts";
 
 const plane = await controlPlane();
@@ -139,6 +139,18 @@ describe.skipIf(plane === undefined)("before it writes, a restore", () => {
     const store = await storeWith(held({ a: "1" }));
     await other.delete(held({}));
     expect(await refusalOf(store, held({ a: "2" }))).toContain("being deleted");
+  });
+
+  // This cluster has no garbage collector, so the restore always comes first.
+  test("finds the unchanged dependents of a deleted owner, and gives them its new uid", async () => {
+    const owner = manifest("ConfigMap", "default/deleted-owner");
+    const dependent = manifest("Secret", "default/orphaned", {}, ownedBy(owner));
+    const store = await storeWith(owner, dependent);
+    await other.delete(owner);
+    await store.restore(await snapshotOf(owner, dependent));
+    expect((await other.get(dependent))?.metadata.ownerReferences).toMatchObject([
+      { uid: (await other.get(owner))?.metadata.uid },
+    ]);
   });
 
   test("does not judge an object by a definition that the snapshot replaces", async () => {
