@@ -4,10 +4,10 @@ import { renameSync } from "node:fs";
 import { join } from "node:path";
 import { npmInstall } from "../../tools/run/npm-install.mjs";
 
-const version = "12.2.3";
+const newest = "12.2.3";
 
-/** Downloads it into the directory, and returns the path of its script. */
-export function fetchNewestNpm(directory: string): string {
+/** Downloads an npm into the directory, and returns the path of its script. */
+export function fetchNpm(directory: string, version: string = newest): string {
   const target = join(directory, "npm");
   npmInstall({ dependencies: { npm: version } }, directory, (modules) =>
     renameSync(join(modules, "npm"), target),
