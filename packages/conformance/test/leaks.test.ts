@@ -2,16 +2,13 @@ import { once } from "node:events";
 import { spawn } from "node:child_process";
 import { createSocket } from "node:dgram";
 import { unwatchFile, watch, watchFile } from "node:fs";
-import { mkdtemp, open, rm, symlink, writeFile } from "node:fs/promises";
+import { open, writeFile } from "node:fs/promises";
 import { createServer as createHttpServer } from "node:http";
 import { type AddressInfo, connect, createServer } from "node:net";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Worker } from "node:worker_threads";
-import type { BackendPlugin } from "@engenho/sdk";
 import * as fc from "fast-check";
-import { afterEach, describe, expect, onTestFinished, test } from "vitest";
-import { pluginSubject } from "../src/subject/plugin-subject.ts";
+import { afterEach, describe, expect, test } from "vitest";
 import type { StoreContext } from "../src/subject/subject.ts";
 import { fakeBackend, fakeSubject, runAll, runOne, requirement } from "./support/fake-backend.ts";
 
@@ -141,43 +138,6 @@ describe.each(Object.entries(makers))("%s", (_, { what, make }) => {
     expect(report.status).toBe("failed");
     expect(report.message).toContain(`leaked ${what}${place === undefined ? ":" : " made at "}`);
     expect(report.message).toMatch(place ?? "");
-  });
-});
-
-describe("a plugin's files", () => {
-  /** Its stores are reached through a link, and it opens the file that `fileOf` names. */
-  async function pluginOpening(fileOf: (store: string) => string, closes: boolean) {
-    const place = await mkdtemp(join(tmpdir(), "engenho-leaks-"));
-    onTestFinished(() => rm(place, { recursive: true }));
-    await symlink(place, join(place, "link"));
-    const plugin: BackendPlugin = {
-      version: 1,
-      parse: (address) => ({
-        key: address,
-        async open() {
-          const file = await open(fileOf(address.slice("fake:".length)), "w");
-          const release = (): Promise<void> => file.close();
-          return fakeBackend({
-            close: async () => void (closes ? await release() : leftovers.push(release)),
-          });
-        },
-      }),
-      testing: { scratch: (address, name) => `${address}.${name}`, destroy: async () => {} },
-    };
-    return await pluginSubject(plugin, `fake:${place}/link/shop`);
-  }
-
-  test("one that stays open beside the store is a leak", async () => {
-    const report = await runOne(() => {}, await pluginOpening((store) => `${store}.log`, false));
-    expect(report.message).toContain("leaked the open file shop.<store>.log");
-  });
-
-  test.for([
-    ["one that is closed", (store: string) => `${store}.log`, true],
-    ["one that all stores share", (store: string) => join(store, "../shared.log"), false],
-  ] as const)("%s is no leak", async ([, fileOf, closes]) => {
-    const report = await runOne(() => {}, await pluginOpening(fileOf, closes));
-    expect(report).toMatchObject({ status: "passed" });
   });
 });
 

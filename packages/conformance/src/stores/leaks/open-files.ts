@@ -1,8 +1,7 @@
 /** Finds the files that this process still has open, and how many it may open. */
 
-import { existsSync, readdirSync, readFileSync, readlinkSync, realpathSync } from "node:fs";
-import { join, relative, sep } from "node:path";
-import type { StorePlace } from "../../subject/store-place.ts";
+import { existsSync, readdirSync, readFileSync, readlinkSync } from "node:fs";
+import { relative, sep } from "node:path";
 
 const descriptors = "/proc/self/fd";
 
@@ -24,20 +23,14 @@ export function lowFileLimit(failure: string): string | undefined {
   return `this process may open only ${limit} files (EMFILE): run ulimit -n ${neededDescriptors}`;
 }
 
-/**
- * Returns the open files of a store, as paths relative to its directory. Empty on systems without
- * /proc.
- */
-export function openFilesIn({ directory, mark }: StorePlace): string[] {
-  const real = attempt(() => realpathSync(directory)) ?? directory;
+/** Returns the open files as paths relative to the directory. Empty on systems without /proc. */
+export function openFilesBelow(directory: string): string[] {
   const names = attempt(() => readdirSync(descriptors)) ?? [];
   return names.flatMap((name) => {
     // The descriptor that listed the directory is gone by now.
     const path = attempt(() => readlinkSync(`${descriptors}/${name}`));
-    if (path === undefined || !(path + sep).startsWith(join(real, sep))) return [];
-    const below = relative(real, path);
-    const [entry = ""] = below.split(sep);
-    return entry.includes(mark) ? [below || "."] : [];
+    const isBelow = path !== undefined && (path === directory || path.startsWith(directory + sep));
+    return isBelow ? [relative(directory, path) || "."] : [];
   });
 }
 
