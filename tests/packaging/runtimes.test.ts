@@ -1,12 +1,15 @@
 /** The packed packages on Bun and Deno: the commands, the libraries, and the suite's mutants. */
 
-import { cp, mkdir, mkdtemp, readFile, rm, symlink } from "node:fs/promises";
+import { once } from "node:events";
+import { cp, mkdir, mkdtemp, readFile, rm, symlink, writeFile } from "node:fs/promises";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import type { Report } from "@engenho/conformance";
 import { mutants, soundSubjects } from "@engenho/conformance/mutants";
 import { bun, deno, runtimeVariables, serverForTests } from "@engenho/testbed";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { type CommandResult, runCommand } from "../run-command.ts";
 import { installTarballs } from "./install-tarballs.ts";
 import { newcomersEnvironment } from "./newcomers-environment.ts";
@@ -76,6 +79,35 @@ afterAll(() => rm(project, { recursive: true, force: true }));
 function shell(script: string, ...args: readonly string[]): Promise<CommandResult> {
   return runCommand("bash", ["-euc", script, "bash", ...args], project, environment);
 }
+
+test.skipIf(runtimes[0]?.program === undefined)(
+  "Bun downloads nothing for a plugin outside a project",
+  async () => {
+    const requests: unknown[] = [];
+    const registry = createServer((request, response) => {
+      requests.push(request.url);
+      response.writeHead(404).end();
+    });
+    await once(registry.listen(0, "127.0.0.1"), "listening");
+    const outside = await mkdtemp(join(tmpdir(), "engenho-outside-"));
+    onTestFinished(async () => {
+      registry.close();
+      await rm(outside, { recursive: true });
+    });
+    await writeFile(join(outside, "plugin.js"), 'export * from "@engenho/sdk";');
+    const url = `http://127.0.0.1:${(registry.address() as AddressInfo).port}`;
+    for (const [module, advice] of [
+      ["./plugin.js", `install them in ${outside}`],
+      ["some-package", "no such file or installed package"],
+    ]) {
+      const { output } = await shell(`cd ${outside}
+        export BUN_CONFIG_REGISTRY=${url} NPM_CONFIG_REGISTRY=${url} npm_config_registry=${url}
+        bun ${project}/node_modules/.bin/engenho get cm --store mine: --backend mine=${module}`);
+      expect(output).toContain(advice);
+    }
+    expect(requests).toEqual([]);
+  },
+);
 
 describe.for(runtimes)("$name", ({ name, program, run, start, plugin, peer, differing }) => {
   const backend = `--backend mine=${plugin}`;

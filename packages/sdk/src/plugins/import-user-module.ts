@@ -44,6 +44,7 @@ export async function importUserModule(
   from: string,
 ): Promise<Record<string, unknown>> {
   if (otherRuntime === undefined) installHooks(from);
+  otherRuntime?.checkModule?.(url);
   const compiles = otherRuntime === undefined && !isInstalledJavaScript(url);
   const tsconfig = compiles ? await (typeScript ??= enableTypeScript(url, from)) : undefined;
   try {

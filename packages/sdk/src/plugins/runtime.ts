@@ -1,7 +1,8 @@
 /** What differs on Bun and Deno. Both claim a version of Node, and compile TypeScript. */
 
+import { existsSync } from "node:fs";
 import { createRequire } from "node:module";
-import { pathToFileURL } from "node:url";
+import { fileURLToPath, pathToFileURL } from "node:url";
 import { reasonOf } from "./import-failure.ts";
 
 /** A JavaScript runtime other than Node. */
@@ -18,6 +19,8 @@ export interface OtherRuntime {
   command(name: string): string;
   /** The URL of a package for a module at `parent`. On Node, module hooks find it. */
   resolve(name: string, parent: string): string;
+  /** Throws if it is not safe to import the module at this URL. */
+  checkModule?(url: string): void;
 }
 
 function bun(version: string): OtherRuntime {
@@ -27,8 +30,25 @@ function bun(version: string): OtherRuntime {
     options: process.execArgv,
     hasFileLocks: true,
     command: (name) => `bunx --bun ${name}`,
-    resolve: (name, parent) => import.meta.resolve(name, parent),
+    resolve(name, parent) {
+      refuseDownloads(parent);
+      return import.meta.resolve(name, parent);
+    },
+    checkModule: refuseDownloads,
   };
+}
+
+/** For a module without `node_modules` above it, Bun downloads and runs whatever it imports. */
+function refuseDownloads(url: string): void {
+  const folder = new URL(".", url);
+  for (let above = folder; !existsSync(new URL("node_modules", above));) {
+    const next = new URL("..", above);
+    if (next.href === above.href) {
+      const reason = `Bun would download the packages that it imports: install them in ${fileURLToPath(folder)}`;
+      throw Object.assign(new Error(reason), { code: "ERR_MODULE_NOT_FOUND" });
+    }
+    above = next;
+  }
 }
 
 function deno(version: string): OtherRuntime {
