@@ -36,20 +36,18 @@ async function uidOfClaim(
   const live: Volume | undefined = await volume.get();
   const liveRef = live?.spec?.claimRef;
   const isSameClaim = liveRef?.namespace === namespace && liveRef.name === name;
-  // A bound claim is `Lost` as soon as its volume lacks its uid.
-  if (!uid) return isSameClaim && live?.status?.phase === "Bound" ? liveRef.uid : undefined;
-
   const claims = `/api/v1/namespaces/${encodeURIComponent(namespace)}/persistentvolumeclaims`;
   const response = await client.send({ path: `${claims}/${encodeURIComponent(name)}` });
   const isHidden = response.status === 403;
   const claim = isHidden ? undefined : (dataOf(response) as (KubeObject & Claim) | undefined);
   const namesVolume = claim?.spec?.volumeName === placeOf(entry.ref, prefix).name;
+  if (claim !== undefined && claim.metadata.uid === uid) return uid;
   // This gives a lost claim its volume back.
   if (namesVolume && claim.metadata.deletionTimestamp === undefined) return claim.metadata.uid;
-  // A volume that exists stays bound or released.
-  if (isSameClaim) return liveRef.uid;
+  // A volume that exists stays bound. It stays released unless the manifest clears the uid.
+  if (isSameClaim && (uid || live?.status?.phase === "Bound")) return liveRef.uid;
   // The given uid may release the volume, which destroys nothing under this policy.
   const policy = mappingAt(given, "spec").get("persistentVolumeReclaimPolicy") ?? "Retain";
   const wasReleased = mappingAt(given, "status").get("phase") === "Released";
-  return policy === "Retain" && (isHidden || wasReleased) ? uid : undefined;
+  return policy === "Retain" && (isHidden || wasReleased) ? uid || undefined : undefined;
 }

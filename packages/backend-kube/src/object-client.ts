@@ -66,9 +66,15 @@ export class ObjectClient {
   async lastWrite(next: StoredEntry, manifest: Mapping): Promise<LastWrite | undefined> {
     if (this.#source.known(this.#ref) === undefined) return undefined;
     const live = await this.get(undefined, servedVersionOf(manifest, this.#source.kind));
-    if (live === undefined || this.#interpret(live).revision === undefined) return undefined;
-    const envelope = unpackEnvelope(live.metadata.annotations?.[envelopeKey] ?? "", live);
+    const envelope = live && this.envelopeOf(live);
+    if (live === undefined || envelope === undefined) return undefined;
     return { live, envelope, isSame: Buffer.compare(envelope, next.envelope) === 0 };
+  }
+
+  /** What the store has last written the object from. Undefined if it is corrupt or foreign. */
+  envelopeOf(live: KubeObject): Uint8Array | undefined {
+    if (this.#interpret(live).revision === undefined) return undefined;
+    return unpackEnvelope(live.metadata.annotations?.[envelopeKey] ?? "", live);
   }
 
   /** Answers a write that has nothing to change. */

@@ -19,6 +19,8 @@ import type { StoreParts } from "./store-parts.ts";
 /** The codes with which a right, webhook or policy refuses a write. */
 const refusals: ReadonlySet<string> = new Set(["invalid_manifest", "permission_denied"]);
 
+const detached = "its owner is deleted, so it has lost the reference, and outlives that owner";
+
 interface Write {
   readonly entry: StoredEntry;
   readonly manifest: Mapping;
@@ -50,13 +52,18 @@ export async function writeObject(
   const addsOwner = present?.length !== owners?.length;
   const dropsOwner = liveUids.length > (present?.length ?? 0);
   const isSecondPut = live.metadata.annotations?.[revisionKey] === entry.revision;
-  // In any other write, the caller wants the manifest as it is, and the webhook may be gone.
-  const keepsEdits = last.isSame && (addsOwner || dropsOwner || isSecondPut || mustKeepEdits);
+  // A move adds owners by an apply. A later restore wants the manifest as it is, like any other
+  // write, because the webhook may be gone.
+  const isLinking = isSecondPut || (addsOwner && expected !== undefined);
+  const keepsEdits = last.isSame && (isLinking || mustKeepEdits);
   const fields = keepsEdits ? withEditsKept(manifest, live) : manifest;
-  const applyWithoutNewOwners = (): Promise<Written> =>
-    keepsEdits && hasFields(fields, live) ? object.leave(expected) : apply(fields, present);
-  if (dropsOwner) return apply(fields, owners);
-  if (!addsOwner) return applyWithoutNewOwners();
+  const isWritten = last.isSame && hasFields(fields, live);
+  if (dropsOwner) {
+    const written = await apply(fields, owners);
+    const isDetached = last.isSame && !addsOwner;
+    return isDetached ? { ...written, warnings: [detached, ...(written.warnings ?? [])] } : written;
+  }
+  if (!addsOwner) return keepsEdits && isWritten ? object.leave(expected) : apply(fields, owners);
   try {
     return await apply(fields, owners);
   } catch (error) {
@@ -66,7 +73,8 @@ export async function writeObject(
     const wasLeftOut = ownersNamedIn(manifest).every((owner) => names(earlier, owner));
     if (!wasLeftOut || !BackendError.is(error) || !refusals.has(error.code)) throw error;
     const warning = `its owner reference is missing, so it will not be deleted with its owner: ${error.reason}`;
-    return { ...(await applyWithoutNewOwners()), warnings: [warning] };
+    const written = await (isWritten ? object.leave(expected) : apply(fields, present));
+    return { ...written, warnings: [warning] };
   }
 }
 

@@ -156,9 +156,46 @@ describe.skipIf(plane === undefined)("with controllers", () => {
       expect(await claimUidIn(pair[0])).toBe(uid);
     });
 
-    test("gives a lost claim its volume back", async () => {
+    test("that was retained to save its disk does not get its old policy back too early", async () => {
       const { store } = await recordedStore();
-      const pair = exportedPair("lost", "Retain");
+      const pair = exportedPair("saved", "Delete");
+      await restore(store, ...pair);
+      await expectBound(pair);
+      await other.patch(pair[0], { spec: { persistentVolumeReclaimPolicy: "Retain" } });
+      await other.delete(pair[1]);
+      await expect.poll(() => phaseOf(pair[0])).toBe("Released");
+      expect(await failureOf(restore(store, ...pair))).toMatchObject({
+        outcome: "none",
+        reason: expect.stringMatching(/would destroy its disk.*"claimRef":\{"uid":null\}/),
+      });
+      await other.patch(pair[0], { spec: { claimRef: { uid: null } } });
+      expect(await restore(store, ...pair)).toEqual([]);
+      await expectBound(pair);
+    });
+
+    test("that stays released is restored, and can be given to a new claim", async () => {
+      const { store } = await recordedStore();
+      const pair = exportedPair("stays", "Delete");
+      const provisioner = { annotations: { "pv.kubernetes.io/provisioned-by": "none" } };
+      await restore(store, ...pair);
+      await other.patch(pair[0], { metadata: provisioner });
+      await expectBound(pair);
+      await other.delete(pair[1]);
+      await expect.poll(() => phaseOf(pair[0])).toBe("Released");
+      expect(await restore(store, pair[0])).toEqual([]);
+
+      const { uid } = (await other.create(claim("stays", undefined, { labels: { new: "yes" } })))
+        .metadata;
+      const claimRef = { namespace: "default", name: "stays", uid };
+      await store.apply("json", json(volume("stays", { claimRef })));
+      expect(await claimUidIn(pair[0])).toBe(uid);
+    });
+
+    test.for(["with", "without"])("%s a uid gives a lost claim its volume back", async (word) => {
+      const { store } = await recordedStore();
+      const name = `lost-${word}`;
+      const pair = exportedPair(name, "Retain");
+      if (word === "without") pair[0] = volume(name, { claimRef: { namespace: "default", name } });
       await restore(store, ...pair);
       await expectBound(pair);
       await other.delete(pair[0]);
@@ -203,6 +240,7 @@ describe.skipIf(plane === undefined)("with controllers", () => {
       const snapshot = await snapshotOf(disk, held, added as Manifest);
       expect(await store.validateRestore?.(snapshot)).toEqual([
         expect.stringMatching(/^PersistentVolume held: it is being deleted/),
+        expect.stringMatching(/^PersistentVolume held: its disk will be destroyed .*Retain/),
         expect.stringMatching(/^PersistentVolumeClaim default\/held: it is being deleted/),
       ]);
       expect(await failureOf(store.restore(snapshot))).toMatchObject({
@@ -236,7 +274,7 @@ describe.skipIf(plane === undefined)("with controllers", () => {
       await restore(store, secret);
       await expectOwned(secret, owner);
       await other.delete(owner);
-      await restore(store, secret);
+      expect(await restore(store, secret)).toEqual([expect.stringContaining("lost the reference")]);
       expect((await live(secret)).metadata.ownerReferences).toBeUndefined();
     });
 
@@ -358,13 +396,19 @@ describe.skipIf(plane === undefined)("with controllers", () => {
     });
   });
 
-  test("an apply undoes the edit of a webhook that no longer makes it", async () => {
+  test("a later write undoes the edit of a webhook that no longer makes it", async () => {
     const { store } = await recordedStore();
     const owner = service("default/undone");
     const metadata = { ...ownedBy(owner), ...editedAt({ "/data/a": "edited" }) };
     const object = manifest("ConfigMap", "default/undone", { data: { a: "mine" } }, metadata);
     await restore(store, owner, object);
     await store.apply("json", json(object));
+    expect((await live(object)).data).toEqual({ a: "mine" });
+
+    await other.delete(object);
+    await restore(store, owner, object);
+    await other.patch(object, { metadata: { ownerReferences: null } });
+    await restore(store, owner, object);
     expect((await live(object)).data).toEqual({ a: "mine" });
   });
 

@@ -218,13 +218,38 @@ describe.skipIf(plane === undefined)("before it writes, a restore", () => {
       metadata: { ...object.metadata, labels: { disk: object.metadata.name } },
       spec: { ...Object(object).spec, storageClassName, ...more },
     });
+    const byDefault = {
+      apiVersion: "storage.k8s.io/v1",
+      kind: "StorageClass",
+      metadata: {
+        name: "local",
+        annotations: { "storageclass.kubernetes.io/is-default-class": "true" },
+      },
+      provisioner: "example.com/none",
+    };
+    const set = (name: string) =>
+      manifest("StatefulSet", `default/${name}`, {
+        spec: {
+          ...workload(name),
+          volumeClaimTemplates: [
+            { metadata: { name: "data" }, spec: { storageClassName: "local" } },
+          ],
+        },
+      });
+    const withoutDefault = await snapshotOf(inClass(volume("one"), "local"), claim("by-default"));
+    expect(await store.validateRestore?.(withoutDefault)).toEqual([]);
     const warnings = await store.validateRestore?.(
       await snapshotOf(
+        byDefault,
+        set("swapping"),
         inClass(volume("one"), "local"),
         inClass(volume("two"), "local"),
         inClass(claim("any"), "local"),
         inClass(claim("by-default")),
         // These are fine.
+        set("paired"),
+        claim("data-paired-0", "three"),
+        volume("three"),
         inClass(claim("provisioned"), "cloud"),
         inClass(claim("selected"), "local", { selector: { matchLabels: { disk: "one" } } }),
       ),
@@ -232,6 +257,7 @@ describe.skipIf(plane === undefined)("before it writes, a restore", () => {
     expect(warnings?.toSorted()).toEqual([
       expect.stringMatching(/default\/any: .* may get that of another; set the claim's volumeName/),
       expect.stringMatching(/default\/by-default: .* may get that of another/),
+      expect.stringMatching(/^StatefulSet default\/swapping: .* they may swap/),
     ]);
   });
 
@@ -240,6 +266,16 @@ describe.skipIf(plane === undefined)("before it writes, a restore", () => {
     const reason = await refusalOf(store, claim("grown", "two"));
     expect(reason).toMatch(/default\/grown: .* can destroy the data/);
     expect(reason).not.toContain("delete the object first");
+  });
+
+  test("does not advise deleting an object that a claim depends on", async () => {
+    const owner = (app: string) =>
+      manifest("Deployment", "default/with-claim", { spec: workload(app) });
+    const between = manifest("ConfigMap", "default/between", {}, ownedBy(owner("one")));
+    const { spec } = Object(claim("owned"));
+    const owned = manifest("PersistentVolumeClaim", "default/owned", { spec }, ownedBy(between));
+    const store = await storeWith(owner("one"), between, owned);
+    expect(await refusalOf(store, owner("two"), between, owned)).toContain("can destroy the data");
   });
 
   test("warns of a Pod whose node is missing, and of a token for another account", async () => {
@@ -273,6 +309,23 @@ describe.skipIf(plane === undefined)("before it writes, a restore", () => {
       expect.stringMatching(/^Pod default\/lost: its node missing does not exist/),
       expect.stringMatching(/^Secret default\/void: its token works only/),
     ]);
+  });
+
+  test("a write that adds an owner undoes another client's edit of a schemaless map", async () => {
+    const owner = manifest("Secret", "default/late-owner");
+    const memo = manifest(
+      "Loose",
+      "default/one",
+      { spec: { backup: { on: true } } },
+      ownedBy(owner),
+    );
+    const store = await storeWith(definitionOf("Loose"), memo);
+    for (const on of [false, null]) {
+      await other.patch(memo, { spec: { backup: { on } }, metadata: { ownerReferences: null } });
+      await store.apply("json", json(owner));
+      await store.apply("json", json(memo));
+      expect((await other.get(memo))?.["spec"]).toEqual({ backup: { on: true } });
+    }
   });
 
   test("an apply returns the server's warnings", async () => {

@@ -25,6 +25,7 @@ export function isLeaf(fields: FieldSet): boolean {
 
 /** An item of a list that the server merges by keys or as a set. */
 interface OwnedItem {
+  readonly name: string;
   readonly fields: FieldSet;
   /** Undefined if the object lacks it. */
   readonly live: unknown;
@@ -42,11 +43,11 @@ export function ownedItems(
     const identity = JSON.parse(name.slice(2)) as unknown;
     if (name.startsWith("v:"))
       return isSameScalar(item, identity)
-        ? [{ fields, live: live?.find((each) => each === identity) }]
+        ? [{ name, fields, live: live?.find((each) => each === identity) }]
         : [];
     const keys = identity as ItemKeys;
     if (!isAppliedItem(item, keys)) return [];
-    return [{ fields, live: live?.find((each) => isLiveItem(each, keys)) }];
+    return [{ name, fields, live: live?.find((each) => isLiveItem(each, keys)) }];
   });
 }
 

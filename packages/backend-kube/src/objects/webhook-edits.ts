@@ -16,13 +16,32 @@ import type { Mapping } from "./mapping.ts";
  * @param object Last written from this manifest, and read in its API version.
  */
 export function withEditsKept(manifest: Mapping, object: KubeObject): Mapping {
-  const owned = object.metadata.managedFields?.find(isStoreEntry)?.fieldsV1 ?? {};
-  return keptFields(manifest, owned, object);
+  const entries = object.metadata.managedFields ?? [];
+  const ours = entries.find(isStoreEntry)?.fieldsV1 ?? {};
+  const theirs = entries
+    .filter((entry) => !isStoreEntry(entry))
+    .map(({ fieldsV1 = {} }) => fieldsV1);
+  return keptFields(manifest, { ours, theirs }, object);
 }
 
-function keptFields(applied: Mapping, owned: FieldSet, live: unknown): Mapping {
+/** What the store and the other clients own of one value. */
+interface Ownership {
+  readonly ours: FieldSet;
+  readonly theirs: readonly FieldSet[];
+}
+
+/** Undefined if the store does not own the child. */
+function childOf({ ours, theirs }: Ownership, name: string): Ownership | undefined {
+  if (!(name in ours)) return undefined;
+  const others = theirs
+    .filter((fields) => name in fields)
+    .map((fields) => fields[name] as FieldSet);
+  return { ours: ours[name] as FieldSet, theirs: others };
+}
+
+function keptFields(applied: Mapping, owned: Ownership, live: unknown): Mapping {
   const fields = [...applied].flatMap(([key, value]) => {
-    const kept = keptValue(value, owned[`f:${key}`] as FieldSet | undefined, Object(live)[key]);
+    const kept = keptValue(value, childOf(owned, `f:${key}`), Object(live)[key]);
     return kept === undefined ? [] : [[key, kept] as const];
   });
   return new Map(fields);
@@ -31,21 +50,25 @@ function keptFields(applied: Mapping, owned: FieldSet, live: unknown): Mapping {
 /** Undefined if a webhook has removed the value. */
 function keptValue(
   applied: ManifestValue,
-  owned: FieldSet | undefined,
+  owned: Ownership | undefined,
   live: unknown,
 ): ManifestValue | undefined {
-  // What the object has in place of an empty map may be another client's.
-  if (owned === undefined || (typeof applied === "object" && isEmpty(applied))) return applied;
+  const isCollection = applied instanceof Map || Array.isArray(applied);
+  if (owned === undefined || applied === null || (isCollection && isEmpty(applied))) return applied;
   // The server leaves these out by itself.
   const isZero = [false, 0, ""].some((zero) => isSameScalar(applied, zero));
   if (live === undefined) return isZero ? applied : undefined;
-  if (isLeaf(owned)) return readJson(Buffer.from(JSON.stringify(live)));
+  if (isLeaf(owned.ours)) {
+    // A map is a leaf if it is atomic, but also if others have taken or removed all of its fields.
+    const isTaken = isCollection && (owned.theirs.length > 0 || isEmpty(live));
+    return isTaken ? applied : readJson(Buffer.from(JSON.stringify(live)));
+  }
   if (applied instanceof Map) return keptFields(applied as Mapping, owned, live);
   if (!Array.isArray(applied)) return applied;
   return (applied as readonly ManifestValue[]).flatMap((item) => {
-    const matches = ownedItems(owned, item, live as readonly unknown[]);
+    const matches = ownedItems(owned.ours, item, live as readonly unknown[]);
     // Port 53 without a protocol matches the items for both TCP and UDP.
     const found = matches.length === 1 ? matches[0] : undefined;
-    return keptValue(item, found?.fields, found?.live) ?? [];
+    return keptValue(item, found && childOf(owned, found.name), found?.live) ?? [];
   });
 }

@@ -125,7 +125,8 @@ class EntryRestore {
       if (driver.isExpiring !== undefined) await checker.check(entry);
       const written = await driver.put(entry, undefined, undefined);
       await updater.put(entry, written);
-      if (written?.warnings?.length && !state.isStored(entry)) checker.warn(ref, written.warnings);
+      if (written?.warnings?.length && !isEarly && !state.isStored(entry))
+        checker.warn(ref, written.warnings);
     });
     // An expiring entry is named last, so that one finalizer does not block the whole restore.
     const isReportedLater = isEarly || (isUnchanged && failure?.outcome === "none");
