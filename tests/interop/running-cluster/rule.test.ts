@@ -12,7 +12,7 @@ import { decodeSnapshot } from "@engenho/sdk";
 import { kubectl, serverForTests } from "@engenho/testbed";
 import { describe, expect, test } from "vitest";
 import { groupOfTests } from "../../../packages/backend-kube/test/kinds.ts";
-import type { Manifest } from "../../../packages/backend-kube/test/objects.ts";
+import { type Manifest, manifest } from "../../../packages/backend-kube/test/objects.ts";
 import { snapshotOf } from "../../../packages/backend-kube/test/support.ts";
 import { fileWith, start, temporaryDirectory } from "../../../packages/cli/test/support.ts";
 import { mix } from "../../../packages/faces/src/index.ts";
@@ -136,7 +136,8 @@ describe.skipIf(!(a && b && client))("while the controllers win every race", () 
   });
 
   test.for(["the command", "mix()"])("a move by %s", async (caller) => {
-    const site = await installed(caller === "mix()" ? "program" : "moved");
+    let writesLeft = Infinity;
+    const site = await installed(caller === "mix()" ? "program" : "moved", () => writesLeft-- > 0);
     const { app, at, attempt, environment } = site;
     await a.settle(app.name);
     const containers = await missingContainers(b, app);
@@ -173,13 +174,45 @@ describe.skipIf(!(a && b && client))("while the controllers win every race", () 
     await app.expectWhole(a);
     for (const volume of app.volumes)
       await a.other.patch(volume, { spec: { persistentVolumeReclaimPolicy: "Retain" } });
-    expect(await move()).toBeUndefined();
+    // Each run stops after three writes. The next meets copies that are edited or lack owners.
+    let stops = 0;
+    for (; ; stops++) {
+      writesLeft = 3;
+      const error = await move();
+      if (error === undefined) break;
+      expect(writesLeft, error).toBeLessThan(0);
+      expect(stops).toBeLessThan(30);
+    }
+    expect(stops).toBeGreaterThan(3);
     await a.settle(app.name);
     await app.expectWhole(b);
     // The first cluster's operator may have made a Secret of its own while its owner was left.
     await using source = await openStore(at("a"), { environment });
     const left = decodeSnapshot(await source.snapshot()).map(({ ref }) => ref.kind);
     expect(left.filter((kind) => movable.includes(kind))).toEqual([]);
+  });
+
+  test("a move and its preview name a claim that nothing pairs with its volume", async () => {
+    const { app, at, attempt, engenho } = await siteOf("unpaired");
+    const directory = join(await temporaryDirectory(), "source");
+    const { spec } = Object(app.set).spec.volumeClaimTemplates[0];
+    const claim = manifest("PersistentVolumeClaim", "default/unpaired", { spec });
+    const file = await fileWith(
+      "list.json",
+      JSON.stringify({ apiVersion: "v1", kind: "List", items: [claim, ...app.volumes] }),
+    );
+    await engenho("apply", "-f", file, "--store", directory);
+    const store = {
+      routes: [{ kinds: movable, store: at("b") }],
+      otherwise: directory,
+      misplaced: "move",
+    };
+    const faces = [{ name: "m", protocol: "kubernetes", store }];
+    const cluster = await fileWith("cluster.yaml", JSON.stringify({ faces }));
+    const warning = /warning: PersistentVolumeClaim default\/unpaired: .* may get that of another/;
+    expect((await attempt("doctor", cluster)).stdout).toMatch(warning);
+    const namespace = await fileWith("namespace.json", JSON.stringify(app.containers[0]));
+    expect(await engenho("apply", "-f", namespace, "--store", cluster)).toMatch(warning);
   });
 
   /** Stops each run after `step` writes that no earlier run has made, until one finishes. */

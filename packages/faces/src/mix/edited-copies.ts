@@ -3,7 +3,14 @@
  * owner that has not arrived yet.
  */
 
-import { BackendError, managedBy, type ResourceRef, type StoreBackend } from "@engenho/sdk";
+import {
+  BackendError,
+  decodeEnvelope,
+  managedBy,
+  type ResourceRef,
+  type StoreBackend,
+} from "@engenho/sdk";
+import { lastAppliedOf } from "@engenho/sdk/internal";
 import { keptBy } from "./cascades.ts";
 import type { Misplaced } from "./misplaced.ts";
 
@@ -16,10 +23,19 @@ export function mayBeEdited({ full, to }: Misplaced): boolean {
  * Whether a copy counts although it differs from its original. A second write would undo a
  * webhook's edit, or be refused. An original that is being deleted has been given up.
  *
- * @param isWritten Whether this move has made the copy, from the original's current content.
+ * @param isWritten Whether this run has made the copy. The target may also know of an earlier run.
  */
 export async function isEditedCopy(one: Misplaced, isWritten: boolean): Promise<boolean> {
-  return mayBeEdited(one) && (isWritten || (await isTerminating(one.from, one.ref)));
+  if (!mayBeEdited(one)) return false;
+  if (isWritten) return true;
+  const applied = lastAppliedOf(await liveObject(one.to, one.full));
+  const payloadOf = (envelope: Uint8Array): Uint8Array => decodeEnvelope(envelope).payload;
+  if (applied !== undefined && isSame(payloadOf(applied), payloadOf(one.envelope))) return true;
+  return isTerminating(one.from, one.ref);
+}
+
+export function isSame(a: Uint8Array, b: Uint8Array): boolean {
+  return a.length === b.length && a.every((byte, index) => byte === b[index]);
 }
 
 export async function isTerminating(part: StoreBackend, ref: ResourceRef): Promise<boolean> {
@@ -41,7 +57,7 @@ export async function liveObject(
 }
 
 /**
- * How to finish a move that cannot tell an earlier run's copy from another resource. Deleting the
+ * How to finish a move that cannot tell an edited copy from another resource. Deleting the
  * copy could take along dependents whose originals are gone.
  */
 export async function adviceForEditedCopy(one: Misplaced): Promise<string> {

@@ -43,12 +43,6 @@ export function inCopyOrder(misplaced: readonly Misplaced[]): readonly Misplaced
   );
 }
 
-/** The resources that move into the same part as one of their owners. */
-export function movingWithOwners(misplaced: readonly Misplaced[]): ReadonlySet<Misplaced> {
-  const links = linksIn(misplaced).filter(({ owner, dependent }) => owner.to === dependent.to);
-  return new Set(links.map(({ dependent }) => dependent));
-}
-
 /**
  * Puts dependents before their owners. A garbage collector would otherwise edit or delete them
  * later, even after the move has been taken back.
@@ -85,7 +79,8 @@ function sortedAfter(
   return sorted;
 }
 
-function linksIn(misplaced: readonly Misplaced[]): readonly Link[] {
+/** Each pair of an owner and its dependent among these resources. */
+export function linksIn(misplaced: readonly Misplaced[]): readonly Link[] {
   const byName = Map.groupBy(misplaced, ({ full }) => nameOf(full, full.namespace));
   return misplaced.flatMap((dependent) =>
     ownersOf(dependent).flatMap(({ isOfToken, ...ref }) =>
