@@ -162,6 +162,11 @@ describe.skipIf(plane === undefined)("with controllers", () => {
       await restore(store, ...pair);
       await expectBound(pair);
       await other.patch(pair[0], { spec: { persistentVolumeReclaimPolicy: "Retain" } });
+      const guest = await grant(["persistentvolumes"], allButDelete);
+      const blind = await open(cluster, { ...guest, kinds: ["PersistentVolume"], adopt: true });
+      expect(await blind.validateRestore?.(await snapshotOf(pair[0]))).toEqual([
+        expect.stringContaining("no longer be retained"),
+      ]);
       await other.delete(pair[1]);
       await expect.poll(() => phaseOf(pair[0])).toBe("Released");
       expect(await failureOf(restore(store, ...pair))).toMatchObject({

@@ -5,15 +5,17 @@
  */
 
 import { execFile } from "node:child_process";
+import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { openStore } from "@engenho/cli";
 import { decodeSnapshot } from "@engenho/sdk";
 import { kubectl, serverForTests } from "@engenho/testbed";
 import { describe, expect, test } from "vitest";
+import { editedAt } from "../../../packages/backend-kube/test/editing-webhook.ts";
 import { groupOfTests } from "../../../packages/backend-kube/test/kinds.ts";
-import { type Manifest, manifest } from "../../../packages/backend-kube/test/objects.ts";
-import { snapshotOf } from "../../../packages/backend-kube/test/support.ts";
+import { type Manifest, manifest, ownedBy } from "../../../packages/backend-kube/test/objects.ts";
+import { json, snapshotOf } from "../../../packages/backend-kube/test/support.ts";
 import { fileWith, start, temporaryDirectory } from "../../../packages/cli/test/support.ts";
 import { mix } from "../../../packages/faces/src/index.ts";
 import { type Application, createApplication } from "./application.ts";
@@ -190,6 +192,72 @@ describe.skipIf(!(a && b && client))("while the controllers win every race", () 
     await using source = await openStore(at("a"), { environment });
     const left = decodeSnapshot(await source.snapshot()).map(({ ref }) => ref.kind);
     expect(left.filter((kind) => movable.includes(kind))).toEqual([]);
+  });
+
+  /** A mix in directories, whose Secret has been copied into the second cluster. */
+  async function interrupted(name: string) {
+    let writesLeft = Infinity;
+    const { app, at, attempt } = await siteOf(name, () => writesLeft-- > 0);
+    for (const container of await missingContainers(clusters.b, app))
+      await clusters.b.other.create(container);
+    await clusters.b.awaitDatabases();
+    const secret = manifest(
+      "Secret",
+      `${name}/main`,
+      { data: { password: btoa("original") } },
+      { ...ownedBy(app.database), ...editedAt({ "/data/password": btoa("edited") }) },
+    );
+    const root = await temporaryDirectory();
+    const file = join(root, "cluster.yaml");
+    const apply = async (home: string, items: readonly Manifest[]) => {
+      const routes = [{ kinds: movable, store: home }];
+      const retired = ["./first", at("b")].filter((each) => each !== home);
+      const store = { routes, otherwise: "./rest", retired };
+      await writeFile(
+        file,
+        JSON.stringify({ faces: [{ name: "m", protocol: "kubernetes", store }] }),
+      );
+      const list = await fileWith(
+        "list.json",
+        JSON.stringify({ apiVersion: "v1", kind: "List", items }),
+      );
+      return attempt("apply", "-f", list, "--store", file);
+    };
+    const filled = await apply("./first", [...app.containers, app.database, secret]);
+    expect(filled.status, filled.stderr).toBe(0);
+    const shown = async () =>
+      JSON.parse(
+        (await attempt("get", "secret", "main", "-n", name, "-o", "json", "--store", file)).stdout,
+      );
+    const moveTo = (home: string) => apply(home, app.containers.slice(0, 1));
+    const before = await shown();
+    writesLeft = 1;
+    expect((await moveTo(at("b"))).status).toBe(1);
+    writesLeft = Infinity;
+    return { secret, before, shown, moveTo };
+  }
+
+  test("a move that is taken back keeps the originals of edited copies", async () => {
+    const { secret, before, shown, moveTo } = await interrupted("returned");
+    expect(await b.other.get(secret)).toMatchObject({ data: { password: btoa("edited") } });
+    const { status, stderr } = await moveTo("./first");
+    expect(status, stderr).toBe(0);
+    const { ownerReferences } = before.metadata;
+    expect(await shown()).toMatchObject({ data: before.data, metadata: { ownerReferences } });
+    expect(await b.other.exists(secret)).toBe(false);
+  });
+
+  test("a move does not take another client's edit for a webhook's", async () => {
+    const { at, environment } = await siteOf("twins");
+    const secret = manifest("Secret", "default/twin", { data: { password: btoa("original") } });
+    await using from = await openStore(at("a"), { environment });
+    await using to = await openStore(at("b"), { environment });
+    for (const store of [from, to]) await store.apply("json", json(secret));
+    await b.other.patch(secret, { data: { password: btoa("rotated") } });
+    await expect(mix({ routes: [], otherwise: to, retired: [from] })).rejects.toThrow(
+      /different content/,
+    );
+    expect(await a.other.exists(secret)).toBe(true);
   });
 
   test("a move and its preview name a claim that nothing pairs with its volume", async () => {

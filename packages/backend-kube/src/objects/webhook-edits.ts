@@ -5,7 +5,7 @@
  */
 
 import { type ManifestValue, readJson } from "@engenho/sdk";
-import { isEmpty } from "./drift.ts";
+import { hasFields, isEmpty } from "./drift.ts";
 import { type FieldSet, isLeaf, isSameScalar, isStoreEntry, ownedItems } from "./field-sets.ts";
 import type { KubeObject } from "./kube-object.ts";
 import type { Mapping } from "./mapping.ts";
@@ -22,6 +22,11 @@ export function withEditsKept(manifest: Mapping, object: KubeObject): Mapping {
     .filter((entry) => !isStoreEntry(entry))
     .map(({ fieldsV1 = {} }) => fieldsV1);
   return keptFields(manifest, { ours, theirs }, object);
+}
+
+/** Whether no other client has changed or removed a field of the manifest. */
+export function hasOnlyWebhookEdits(manifest: Mapping, object: KubeObject): boolean {
+  return hasFields(withEditsKept(manifest, object), object);
 }
 
 /** What the store and the other clients own of one value. */

@@ -29,11 +29,16 @@ export async function checkReclaimPolicy(
   const claim = { apiVersion: "v1", kind: "PersistentVolumeClaim", namespace, name };
   const found = await lookUp(claim, claim, discovery, parts);
   const isBound = status?.phase === "Bound";
-  if (found.state === "unknown" ? isBound : found.uid === uid) return [];
+  const isRetained = spec?.persistentVolumeReclaimPolicy === "Retain";
+  if (found.uid === uid) return [];
+  if (found.state === "unknown" && isBound)
+    return isRetained
+      ? ["it will no longer be retained, and the user may not check that its claim stays"]
+      : [];
 
   const patch = (fields: string): string =>
     `kubectl patch pv ${shellQuote(entry.ref.name)} -p '{"spec":{${fields}}}'`;
-  if (spec?.persistentVolumeReclaimPolicy === "Retain") {
+  if (isRetained) {
     const problem = `its claim ${namespace}/${name} is deleted, so the snapshot's reclaim policy would destroy its disk`;
     const fix = `when the claim is gone, reserve the volume for the next one: ${patch('"claimRef":{"uid":null}')}`;
     throw new BackendError("conflict", `${problem}; ${fix}`, { outcome: "none" });

@@ -14,39 +14,47 @@ import { lastAppliedOf } from "@engenho/sdk/internal";
 import { keptBy } from "./cascades.ts";
 import type { Misplaced } from "./misplaced.ts";
 
+type LiveObject = Readonly<Record<string, unknown>>;
+
 /** Whether the resource's target may edit its copy. */
 export function mayBeEdited({ full, to }: Misplaced): boolean {
   return managedBy(to.capabilities, full.kind, full.namespace) === "objects";
 }
 
 /**
- * Whether a copy counts although it differs from its original. A second write would undo a
- * webhook's edit, or be refused. An original that is being deleted has been given up.
+ * Whether the target's resource counts as the copy although it differs from the original, because
+ * only a cluster has edited one of them. A second write would undo a webhook's edit, or be refused.
+ * An original that is being deleted has been given up.
  *
- * @param isWritten Whether this run has made the copy. The target may also know of an earlier run.
+ * @param payload What the target shows.
  */
-export async function isEditedCopy(one: Misplaced, isWritten: boolean): Promise<boolean> {
+export async function isEditedCopy(one: Misplaced, payload: Uint8Array): Promise<boolean> {
+  const original = await liveObject(one.from, one.ref);
+  // In a move that is taken back, the source has the copy.
+  if (isWrittenFrom(original, payload)) return true;
   if (!mayBeEdited(one)) return false;
-  if (isWritten) return true;
-  const applied = lastAppliedOf(await liveObject(one.to, one.full));
-  const payloadOf = (envelope: Uint8Array): Uint8Array => decodeEnvelope(envelope).payload;
-  if (applied !== undefined && isSame(payloadOf(applied), payloadOf(one.envelope))) return true;
-  return isTerminating(one.from, one.ref);
+  const copy = await liveObject(one.to, one.full);
+  return isWrittenFrom(copy, decodeEnvelope(one.envelope).payload) || isTerminating(original);
+}
+
+function isWrittenFrom(object: LiveObject | undefined, payload: Uint8Array): boolean {
+  const applied = lastAppliedOf(object);
+  return applied !== undefined && isSame(decodeEnvelope(applied).payload, payload);
 }
 
 export function isSame(a: Uint8Array, b: Uint8Array): boolean {
   return a.length === b.length && a.every((byte, index) => byte === b[index]);
 }
 
-export async function isTerminating(part: StoreBackend, ref: ResourceRef): Promise<boolean> {
-  return Boolean(Object((await liveObject(part, ref))?.["metadata"]).deletionTimestamp);
+export function isTerminating(object: LiveObject | undefined): boolean {
+  return Boolean(Object(object?.["metadata"]).deletionTimestamp);
 }
 
 /** Undefined if the part is not a cluster, or no longer has the resource. */
 export async function liveObject(
   part: StoreBackend,
   ref: ResourceRef,
-): Promise<Readonly<Record<string, unknown>> | undefined> {
+): Promise<LiveObject | undefined> {
   if (managedBy(part.capabilities, ref.kind, ref.namespace) !== "objects") return undefined;
   try {
     return (await part.live?.(ref))?.object;
@@ -63,5 +71,5 @@ export async function liveObject(
 export async function adviceForEditedCopy(one: Misplaced): Promise<string> {
   const isOwner = (await keptBy(one.from, [one])).length > 0;
   const how = isOwner ? " with kubectl delete --cascade=orphan, which spares its dependents" : "";
-  return `compare the two, and if ${one.to.name} has only edited the copy, as a webhook does, delete the original from ${one.from.name}${how}`;
+  return `compare the two, and if the copy in ${one.to.name} is right, as after a webhook's edit, delete the original from ${one.from.name}${how}`;
 }

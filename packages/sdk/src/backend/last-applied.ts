@@ -3,7 +3,11 @@
 /** It is not enumerable, so that users of the object never meet it. */
 const lastApplied = Symbol.for("engenho.lastApplied");
 
-/** Attaches the envelope that a resource was last written from to the `object` of its `live`. */
+/**
+ * Attaches the envelope that a resource was last written from to the `object` of its `live`.
+ *
+ * @param read Returns undefined if another client has edited the resource since.
+ */
 export function setLastApplied(object: object, read: () => Uint8Array | undefined): void {
   Object.defineProperty(object, lastApplied, { value: read });
 }
