@@ -1,7 +1,7 @@
 /**
- * The TLS set-ups that kubectl, etcdctl and nomad accept, on every supported Node. The servers are
- * real, behind listeners that end TLS with the certificate of each set-up. MySQL starts TLS inside
- * its own protocol, so it has the certificate itself.
+ * The TLS set-ups that kubectl, etcdctl and nomad accept, on every supported runtime. The servers
+ * are real, behind listeners that end TLS with the certificate of each set-up. MySQL starts TLS
+ * inside its own protocol, so it has the certificate itself.
  */
 
 import { once } from "node:events";
@@ -119,15 +119,33 @@ const apiserver = await testbed.serverForTests(testbed.kubeApiserver);
 const nomad = await testbed.serverForTests(testbed.nomad);
 const mysql = await testbed.serverForTests(testbed.mysql);
 
-const nodes = [
-  ["the oldest", oldestNode],
-  ["this", process.execPath],
-  ["the newest", newestNode],
+const bun = await testbed.serverForTests(testbed.bun);
+const deno = await testbed.serverForTests(testbed.deno);
+
+const runtimes = [
+  ["the oldest Node", oldestNode],
+  ["this Node", process.execPath],
+  ["the newest Node", newestNode],
+  ...(bun ? [["Bun", bun.path] as const] : []),
+  ...(deno ? [["Deno", deno.path] as const] : []),
 ] as const;
+
+/** Deno's TLS library trusts only authorities, and no weak key. */
+const refusedByDeno = new Set(["the server's own certificate", "an RSA key of 1,024 bits"]);
+
+function openWith(runtime: string, args: readonly string[], variables: NodeJS.ProcessEnv = {}) {
+  const options = runtime === deno?.path ? ["run", "-A"] : [];
+  const environment = { ...testbed.runtimeVariables(directory), ...variables };
+  return runCommand(runtime, [...options, "open.mjs", ...args], directory, environment);
+}
 
 beforeAll(async () => {
   await makeReleasedProject(directory, inject("packedPackages"));
   fileWith("open.mjs", program);
+  // Deno imports only what the project declares.
+  const names = ["mysql2", ...inject("packedPackages").map(({ name }) => name)];
+  const dependencies = Object.fromEntries(names.map((name) => [name, "*"]));
+  fileWith("package.json", JSON.stringify({ dependencies }));
 });
 
 /** Listens until the test ends, and returns the host and port. */
@@ -153,7 +171,7 @@ async function listen(setUp: SetUp, upstream: URL, serverNames: Set<string>): Pr
   return `${setUp.host ?? "127.0.0.1"}:${(listener.address() as AddressInfo).port}`;
 }
 
-describe.skipIf(!etcd || !apiserver || !nomad)("every set-up", () => {
+describe.skipIf(!etcd || !apiserver || !nomad || !bun || !deno)("every set-up", () => {
   if (!etcd || !apiserver || !nomad) return;
   let plane: testbed.ControlPlane;
   let cluster: testbed.Nomad;
@@ -173,21 +191,23 @@ describe.skipIf(!etcd || !apiserver || !nomad)("every set-up", () => {
     const serverNames = new Set<string>();
     const stores: Record<string, Store> = {};
     const expected: Record<string, unknown> = {};
-    for (const [name, setUp] of Object.entries(setUps)) {
+    for (const [name, usual] of Object.entries(setUps)) {
+      const isRefused = node === deno?.path && refusedByDeno.has(name);
+      const setUp = isRefused ? { ...usual, error: /not trusted|unable to verify/ } : usual;
       const store = storeOf(setUp, await listen(setUp, new URL(upstream), serverNames));
       if (store === undefined) continue;
       stores[name] = store;
       expected[name] = expect.stringMatching(setUp.error ?? /^opened$/);
     }
-    const args = ["open.mjs", backend, fileWith("stores.json", JSON.stringify(stores))];
-    const { output } = await runCommand(node, args, directory, { SSL_CERT_FILE: ofSystem.cert });
+    const args = [backend, fileWith("stores.json", JSON.stringify(stores))];
+    const { output } = await openWith(node, args, { SSL_CERT_FILE: ofSystem.cert });
     // A warning, such as Node's about an IP address as server name, would come after this line.
     expect(output.trimEnd().split("\n"), output).toHaveLength(1);
     expect(JSON.parse(output)).toEqual(expected);
     expect([...serverNames].filter((name) => !/^[a-z.]+$/.test(name))).toEqual([]);
   }
 
-  describe.each(nodes)("on %s Node", (_, node) => {
+  describe.each(runtimes)("on %s", (_, node) => {
     test("works with etcdctl's variables", async () => {
       await expectResults(
         node,
@@ -268,7 +288,7 @@ describe.skipIf(!mysql)("the login of a SQL plugin", () => {
     copyFileSync(join(directory, template), join(directory, "sql-plugin.mts"));
   });
 
-  test.for(nodes)("checks the certificate's name on %s Node", async ([, node]) => {
+  test.for(runtimes)("checks the certificate's name on %s", async ([, node]) => {
     const storeAt = (host: string, parameters = ""): Store => ({
       address: `my-backend://root@${host}:${database.port}/shop?tls&ca=${root.cert}${parameters}`,
       environment: {},
@@ -279,8 +299,8 @@ describe.skipIf(!mysql)("the login of a SQL plugin", () => {
       "another address": storeAt("127.0.0.1"),
       "another address as server name": storeAt("localhost", "&tlsServerName=192.0.2.2"),
     };
-    const args = ["open.mjs", "./sql-plugin.mts", fileWith("stores.json", JSON.stringify(stores))];
-    const { code, output } = await runCommand(node, args, directory, {});
+    const args = ["./sql-plugin.mts", fileWith("stores.json", JSON.stringify(stores))];
+    const { code, output } = await openWith(node, args);
     expect(code, output).toBe(0);
     expect(JSON.parse(output)).toEqual({
       "its name": "opened",

@@ -3,6 +3,7 @@
 import { Buffer } from "node:buffer";
 import { getBuiltinModule } from "node:process";
 import type { ConnectionOptions, PeerCertificate } from "node:tls";
+import { otherRuntime } from "../plugins/runtime.ts";
 
 const blockStart = "-----BEGIN CERTIFICATE-----";
 const blockEnd = "-----END CERTIFICATE-----";
@@ -27,8 +28,10 @@ export function clientTlsOptions(host: string, options: ConnectionOptions): Conn
     : [...new Set([...tls.getCACertificates("default"), ...tls.getCACertificates("system")])];
   // OpenSSL's level 1 is Go's rule for certificates. A level in Node's own settings comes later,
   // and wins.
-  const ciphers = `@SECLEVEL=1:${tls.DEFAULT_CIPHERS}`;
-  const context = { ciphers, ...options, ca, allowPartialTrustChain: true };
+  const level = otherRuntime?.hasOpenSsl !== false && {
+    ciphers: `@SECLEVEL=1:${tls.DEFAULT_CIPHERS}`,
+  };
+  const context = { ...level, ...options, ca, allowPartialTrustChain: true };
   // That level would also allow a weak key exchange, which Go does not have.
   const common = { minDHSize: 2_048, ...options, secureContext: tls.createSecureContext(context) };
   const name = (options.servername || host).replace(/^\[(.*)\]$/, "$1");
@@ -36,7 +39,7 @@ export function clientTlsOptions(host: string, options: ConnectionOptions): Conn
   return {
     checkServerIdentity: (_, certificate) => checkAddress(name, certificate),
     ...common,
-    servername: "",
+    servername: otherRuntime?.allowsEmptyServerName === false ? undefined : "",
   };
 }
 

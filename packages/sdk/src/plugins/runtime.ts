@@ -15,6 +15,10 @@ export interface OtherRuntime {
   readonly options: readonly string[];
   /** Whether the addon for file locks works. */
   readonly hasFileLocks: boolean;
+  /** Another TLS library refuses or ignores OpenSSL's security levels. */
+  readonly hasOpenSsl: boolean;
+  /** Whether an empty `servername` means none. Otherwise HTTP/2 takes it for the host. */
+  readonly allowsEmptyServerName: boolean;
   /** What a user types to start an installed command, such as `engenho`. */
   command(name: string): string;
   /** The URL of a package for a module at `parent`. On Node, module hooks find it. */
@@ -29,6 +33,8 @@ function bun(version: string): OtherRuntime {
     version,
     options: process.execArgv,
     hasFileLocks: true,
+    hasOpenSsl: false,
+    allowsEmptyServerName: true,
     command: (name) => `bunx --bun ${name}`,
     resolve(name, parent) {
       refuseDownloads(parent);
@@ -61,6 +67,8 @@ function deno(version: string): OtherRuntime {
     options,
     // Deno lacks a libuv function that the addon calls, and would exit at the first lock.
     hasFileLocks: false,
+    hasOpenSsl: false,
+    allowsEmptyServerName: false,
     command: (name) => `deno ${options.join(" ")} node_modules/.bin/${name}`,
     // Its `import.meta.resolve` takes no parent, and ignores module hooks.
     resolve: (name, parent) => pathToFileURL(createRequire(parent).resolve(name)).href,
