@@ -195,7 +195,7 @@ describe.skipIf(!(a && b && client))("while the controllers win every race", () 
   });
 
   /** A mix in directories, whose Secret has been copied into the second cluster. */
-  async function interrupted(name: string) {
+  async function interrupted(name: string, writes: number) {
     let writesLeft = Infinity;
     const { app, at, attempt } = await siteOf(name, () => writesLeft-- > 0);
     for (const container of await missingContainers(clusters.b, app))
@@ -231,33 +231,68 @@ describe.skipIf(!(a && b && client))("while the controllers win every race", () 
       );
     const moveTo = (home: string) => apply(home, app.containers.slice(0, 1));
     const before = await shown();
-    writesLeft = 1;
+    writesLeft = writes;
     expect((await moveTo(at("b"))).status).toBe(1);
     writesLeft = Infinity;
     return { secret, before, shown, moveTo };
   }
 
-  test("a move that is taken back keeps the originals of edited copies", async () => {
-    const { secret, before, shown, moveTo } = await interrupted("returned");
-    expect(await b.other.get(secret)).toMatchObject({ data: { password: btoa("edited") } });
-    const { status, stderr } = await moveTo("./first");
-    expect(status, stderr).toBe(0);
-    const { ownerReferences } = before.metadata;
-    expect(await shown()).toMatchObject({ data: before.data, metadata: { ownerReferences } });
-    expect(await b.other.exists(secret)).toBe(false);
-  });
+  test.for([1, 2])(
+    "a move that is taken back after %i writes keeps no edit of the cluster",
+    async (writes) => {
+      const { secret, before, shown, moveTo } = await interrupted(`returned-${writes}`, writes);
+      expect(await b.other.get(secret)).toMatchObject({ data: { password: btoa("edited") } });
+      const { status, stderr } = await moveTo("./first");
+      expect(status, stderr).toBe(0);
+      const { ownerReferences } = before.metadata;
+      expect(await shown()).toMatchObject({ data: before.data, metadata: { ownerReferences } });
+      expect(Object(await b.other.get(secret)).metadata?.labels).toBeUndefined();
+    },
+  );
 
-  test("a move does not take another client's edit for a webhook's", async () => {
-    const { at, environment } = await siteOf("twins");
-    const secret = manifest("Secret", "default/twin", { data: { password: btoa("original") } });
-    await using from = await openStore(at("a"), { environment });
-    await using to = await openStore(at("b"), { environment });
-    for (const store of [from, to]) await store.apply("json", json(secret));
-    await b.other.patch(secret, { data: { password: btoa("rotated") } });
-    await expect(mix({ routes: [], otherwise: to, retired: [from] })).rejects.toThrow(
-      /different content/,
+  test.for(["password", "added"])(
+    "a move does not take a client's key %s for a webhook's edit",
+    async (key) => {
+      const { at, environment } = await siteOf(`twins-${key}`);
+      const secret = manifest(
+        "Secret",
+        `default/${key}`,
+        { data: { password: btoa("original") } },
+        editedAt({ "/data/password": btoa("edited") }),
+      );
+      await using from = await openStore(at("a"), { environment });
+      await using to = await openStore(at("b"), { environment });
+      for (const store of [from, to]) await store.apply("json", json(secret));
+      // The second write undoes the first cluster's edit, so that only the second has one.
+      await from.apply("json", json(secret));
+      await b.other.patch(secret, { data: { [key]: btoa("rotated") } });
+      await expect(mix({ routes: [], otherwise: to, retired: [from] })).rejects.toThrow(
+        /different content/,
+      );
+      expect(await a.other.exists(secret)).toBe(true);
+    },
+  );
+
+  test("a move is not taken back onto an original that is being deleted", async () => {
+    const { at, environment } = await siteOf("terminating");
+    const metadata = {
+      finalizers: ["example.com/hold"],
+      ...editedAt({ "/data/a": btoa("edited") }),
+    };
+    const secret = manifest(
+      "Secret",
+      "default/terminating",
+      { data: { a: btoa("original") } },
+      metadata,
     );
-    expect(await a.other.exists(secret)).toBe(true);
+    await using first = await openStore(at("a"), { environment });
+    await using second = await openStore(at("b"), { environment });
+    for (const store of [first, first, second]) await store.apply("json", json(secret));
+    await a.other.delete(secret);
+    await expect(mix({ routes: [], otherwise: first, retired: [second] })).rejects.toThrow(
+      /cannot be moved/,
+    );
+    expect(await b.other.get(secret)).toBeDefined();
   });
 
   test("a move and its preview name a claim that nothing pairs with its volume", async () => {

@@ -52,9 +52,7 @@ export function editedManifest(
   kind: ServedKind,
 ): JsonObject {
   const apiVersion = [kind.group, kind.versions[0]].filter(Boolean).join("/");
-  const entries = (object.metadata.managedFields ?? []).filter(
-    ({ manager, subresource }) => subresource !== "status" && !controlPlane.has(manager),
-  );
+  const entries = clientEntries(object);
   const ours = entries.filter(isStoreEntry);
   const theirs = entries.filter((entry) => !isStoreEntry(entry));
   // Field names differ between API versions. Showing too much is then better than dropping a user's
@@ -70,6 +68,13 @@ export function editedManifest(
     ...fields,
     metadata: metadataOf(fields["metadata"] as JsonObject, object, applied, ref),
   };
+}
+
+/** What clients own of an object, apart from its status and the control plane's fields. */
+export function clientEntries({ metadata }: KubeObject): ManagedFields[] {
+  return (metadata.managedFields ?? []).filter(
+    ({ manager, subresource }) => subresource !== "status" && !controlPlane.has(manager),
+  );
 }
 
 function fieldSetsOf(entries: readonly ManagedFields[]): FieldSet[] {

@@ -6,6 +6,7 @@
 
 import { type ManifestValue, readJson } from "@engenho/sdk";
 import { hasFields, isEmpty } from "./drift.ts";
+import { clientEntries } from "./edited-manifest.ts";
 import { type FieldSet, isLeaf, isSameScalar, isStoreEntry, ownedItems } from "./field-sets.ts";
 import type { KubeObject } from "./kube-object.ts";
 import type { Mapping } from "./mapping.ts";
@@ -24,9 +25,11 @@ export function withEditsKept(manifest: Mapping, object: KubeObject): Mapping {
   return keptFields(manifest, { ours, theirs }, object);
 }
 
-/** Whether no other client has changed or removed a field of the manifest. */
+/** Whether no other client has set a field, or removed one of the manifest. */
 export function hasOnlyWebhookEdits(manifest: Mapping, object: KubeObject): boolean {
-  return hasFields(withEditsKept(manifest, object), object);
+  return (
+    clientEntries(object).every(isStoreEntry) && hasFields(withEditsKept(manifest, object), object)
+  );
 }
 
 /** What the store and the other clients own of one value. */

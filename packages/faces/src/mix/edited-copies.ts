@@ -30,10 +30,11 @@ export function mayBeEdited({ full, to }: Misplaced): boolean {
  */
 export async function isEditedCopy(one: Misplaced, payload: Uint8Array): Promise<boolean> {
   const original = await liveObject(one.from, one.ref);
+  const copy = await liveObject(one.to, one.full);
+  if (isTerminating(copy)) return false;
   // In a move that is taken back, the source has the copy.
   if (isWrittenFrom(original, payload)) return true;
   if (!mayBeEdited(one)) return false;
-  const copy = await liveObject(one.to, one.full);
   return isWrittenFrom(copy, decodeEnvelope(one.envelope).payload) || isTerminating(original);
 }
 
