@@ -6,13 +6,16 @@
 import {
   BackendError,
   decodeEnvelope,
+  encodeEnvelope,
   managedBy,
   type ResourceRef,
+  type SnapshotEntry,
   type StoreBackend,
 } from "@engenho/sdk";
 import { lastAppliedOf } from "@engenho/sdk/internal";
 import { keptBy } from "./cascades.ts";
-import type { Misplaced } from "./misplaced.ts";
+import type { Misplaced, Survey } from "./misplaced.ts";
+import { nameOf, ownersOf } from "./move-order.ts";
 
 type LiveObject = Readonly<Record<string, unknown>>;
 
@@ -36,6 +39,27 @@ export async function isEditedCopy(one: Misplaced, payload: Uint8Array): Promise
   if (isWrittenFrom(original, payload)) return true;
   if (!mayBeEdited(one)) return false;
   return isWrittenFrom(copy, decodeEnvelope(one.envelope).payload) || isTerminating(original);
+}
+
+/**
+ * Whether the original lacks an owner reference of the copy, for another reason than that the owner
+ * has stayed behind in the target. The object does not show who removed a reference.
+ *
+ * @param payload What the target shows.
+ */
+export function isOrphanedByClient(one: Misplaced, payload: Uint8Array, { held }: Survey): boolean {
+  const { full, from, to } = one;
+  const kept = new Set(ownersOf(one).map((owner) => nameOf(owner)));
+  const lost = ownersOf({ envelope: encodeEnvelope({ ref: full, payload }) }).filter(
+    (owner) => !kept.has(nameOf(owner)),
+  );
+  return lost.some((owner) => {
+    const isOwner = ({ ref }: SnapshotEntry): boolean =>
+      ref.name === owner.name &&
+      nameOf(ref) === nameOf(owner) &&
+      (ref.namespace === undefined || ref.namespace === full.namespace);
+    return held.get(from)?.some(isOwner) || !held.get(to)?.some(isOwner);
+  });
 }
 
 function isWrittenFrom(object: LiveObject | undefined, payload: Uint8Array): boolean {
@@ -72,5 +96,10 @@ export async function liveObject(
 export async function adviceForEditedCopy(one: Misplaced): Promise<string> {
   const isOwner = (await keptBy(one.from, [one])).length > 0;
   const how = isOwner ? " with kubectl delete --cascade=orphan, which spares its dependents" : "";
-  return `compare the two, and if the copy in ${one.to.name} is right, as after a webhook's edit, delete the original from ${one.from.name}${how}`;
+  // The move links only the copies whose originals it still finds.
+  const after =
+    ownersOf(one).length > 0
+      ? "; after the move, give the copy any owner reference that it lacks"
+      : "";
+  return `compare the two, and if the copy in ${one.to.name} is right, as after a webhook's edit, delete the original from ${one.from.name}${how}${after}`;
 }

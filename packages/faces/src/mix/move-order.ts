@@ -97,7 +97,7 @@ export function isContainer({ kind }: ResourceRef): boolean {
 }
 
 /** Leaves out the group of a custom kind, as the `kind` of an owner reference does. */
-function nameOf({ kind, name }: ResourceRef, namespace = ""): string {
+export function nameOf({ kind, name }: ResourceRef, namespace = ""): string {
   return `${kind.split(".")[0]}/${namespace}/${name}`;
 }
 
