@@ -1,8 +1,11 @@
 /** The rules of the `log` template that the suite cannot provoke. */
 
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { createBackend, encodeEnvelope } from "@engenho/sdk";
-import { expect, test, vi } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { createMyBackendDriver, tables } from "../templates/log/src/driver.ts";
 
 /** A database that notes each statement that returns several rows. */
@@ -27,6 +30,25 @@ test("a load reads one snapshot", async () => {
   const { db, reads } = observedDatabase();
   expect(await createMyBackendDriver(db).load()).toMatchObject({ consistent: true });
   expect([reads, db.isTransaction]).toEqual([[{ rows: 0, isTransaction: true }], false]);
+});
+
+test("a write whose COMMIT has failed is stored when it is repeated", async () => {
+  const directory = mkdtempSync(join(tmpdir(), "engenho-log-"));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const db = new DatabaseSync(join(directory, "store.db"));
+  db.exec(tables);
+  await using store = await createBackend(createMyBackendDriver(db), { name: "test" });
+  const ref = { kind: "Job", name: "once", namespace: "default" };
+  const envelope = encodeEnvelope({ ref, payload: new Uint8Array(1) });
+
+  // A reader's lock fails the COMMIT, and SQLite then leaves the transaction open.
+  using reader = new DatabaseSync(join(directory, "store.db"));
+  reader.exec("BEGIN; SELECT * FROM entries");
+  await expect(store.apply("native", envelope)).rejects.toMatchObject({ outcome: "unknown" });
+  reader.exec("ROLLBACK");
+
+  expect((await store.apply("native", envelope)).operation).toBe("created");
+  expect(reader.prepare("SELECT key FROM entries").all()).toHaveLength(1);
 });
 
 test("a page of the log is limited by its bytes, and a large record travels alone", async () => {

@@ -91,6 +91,7 @@ function writeMany(db: DatabaseSync, writes: readonly BatchedWrite[]): (Written 
     db.exec("COMMIT");
     return results;
   } finally {
+    // Also after a failed COMMIT, or reads would show its writes. The suite does not test this.
     if (db.isTransaction) db.exec("ROLLBACK");
   }
 }
