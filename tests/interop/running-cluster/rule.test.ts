@@ -195,7 +195,7 @@ describe.skipIf(!(a && b && client))("while the controllers win every race", () 
   });
 
   /** A mix in directories, whose Secret has been copied into the second cluster. */
-  async function interrupted(name: string, writes: number) {
+  async function interrupted(name: string, writes: number, fields: object = {}) {
     let writesLeft = Infinity;
     const { app, at, attempt } = await siteOf(name, () => writesLeft-- > 0);
     for (const container of await missingContainers(clusters.b, app))
@@ -204,7 +204,7 @@ describe.skipIf(!(a && b && client))("while the controllers win every race", () 
     const secret = manifest(
       "Secret",
       `${name}/main`,
-      { data: { password: btoa("original") } },
+      { data: { password: btoa("original") }, ...fields },
       { ...ownedBy(app.database), ...editedAt({ "/data/password": btoa("edited") }) },
     );
     const root = await temporaryDirectory();
@@ -234,7 +234,7 @@ describe.skipIf(!(a && b && client))("while the controllers win every race", () 
     writesLeft = writes;
     expect((await moveTo(at("b"))).status).toBe(1);
     writesLeft = Infinity;
-    return { secret, before, shown, moveTo };
+    return { secret, before, shown, moveTo, first: join(root, "first") };
   }
 
   test.for([1, 2])(
@@ -249,6 +249,27 @@ describe.skipIf(!(a && b && client))("while the controllers win every race", () 
       expect(Object(await b.other.get(secret)).metadata?.labels).toBeUndefined();
     },
   );
+
+  test("a move that is taken back keeps a newer original of an annotated copy", async () => {
+    const { secret, before, shown, moveTo, first } = await interrupted("rotated", 1);
+    const data = { password: btoa("rotated") };
+    const file = await fileWith("secret.json", JSON.stringify({ ...secret, data }));
+    expect((await start(["apply", "-f", file, "--store", first]).ended).status).toBe(0);
+    await b.other.patch(secret, { metadata: { annotations: { seen: "yes" } } });
+    const { status, stderr } = await moveTo("./first");
+    expect(status, stderr).toBe(0);
+    const { ownerReferences } = before.metadata;
+    expect(await shown()).toMatchObject({ data, metadata: { ownerReferences } });
+  });
+
+  test("a move is not taken back with an edit that cannot be undone", async () => {
+    const { secret, before, shown, moveTo } = await interrupted("lasting", 1, { immutable: true });
+    expect((await moveTo("./first")).stderr).toMatch(/lasting\/main.*delete that copy/s);
+    await b.other.delete(secret);
+    const { status, stderr } = await moveTo("./first");
+    expect(status, stderr).toBe(0);
+    expect((await shown()).data).toEqual(before.data);
+  });
 
   test.for(["password", "added"])(
     "a move does not take a client's key %s for a webhook's edit",

@@ -25,8 +25,12 @@ export function withEditsKept(manifest: Mapping, object: KubeObject): Mapping {
   return keptFields(manifest, { ours, theirs }, object);
 }
 
-/** Whether no other client has set a field, or removed one of the manifest. */
+/**
+ * Whether the manifest's fields are as applied, or only webhooks have edited the object. As in a
+ * read, the fields that other clients have added count only if one of the manifest differs.
+ */
 export function hasOnlyWebhookEdits(manifest: Mapping, object: KubeObject): boolean {
+  if (hasFields(manifest, object)) return true;
   return (
     clientEntries(object).every(isStoreEntry) && hasFields(withEditsKept(manifest, object), object)
   );

@@ -42,13 +42,13 @@ export async function isEditedCopy(one: Misplaced, payload: Uint8Array): Promise
 }
 
 /**
- * Whether the original lacks an owner reference of the copy, for another reason than that the owner
- * has stayed behind in the target. The object does not show who removed a reference.
+ * Whether the original lacks an owner reference of the copy, although no interrupted move can have
+ * dropped it. Such a move leaves the owner in the target. The object does not show who removed it.
  *
  * @param payload What the target shows.
  */
 export function isOrphanedByClient(one: Misplaced, payload: Uint8Array, { held }: Survey): boolean {
-  const { full, from, to } = one;
+  const { full, to } = one;
   const kept = new Set(ownersOf(one).map((owner) => nameOf(owner)));
   const lost = ownersOf({ envelope: encodeEnvelope({ ref: full, payload }) }).filter(
     (owner) => !kept.has(nameOf(owner)),
@@ -58,11 +58,12 @@ export function isOrphanedByClient(one: Misplaced, payload: Uint8Array, { held }
       ref.name === owner.name &&
       nameOf(ref) === nameOf(owner) &&
       (ref.namespace === undefined || ref.namespace === full.namespace);
-    return held.get(from)?.some(isOwner) || !held.get(to)?.some(isOwner);
+    return !held.get(to)?.some(isOwner);
   });
 }
 
-function isWrittenFrom(object: LiveObject | undefined, payload: Uint8Array): boolean {
+/** Whether the object was last written from this payload, and only its cluster has edited it. */
+export function isWrittenFrom(object: LiveObject | undefined, payload: Uint8Array): boolean {
   const applied = lastAppliedOf(object);
   return applied !== undefined && isSame(decodeEnvelope(applied).payload, payload);
 }
