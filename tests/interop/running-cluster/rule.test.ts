@@ -195,7 +195,7 @@ describe.skipIf(!(a && b && client))("while the controllers win every race", () 
   });
 
   /** A mix in directories, whose Secret has been copied into the second cluster. */
-  async function interrupted(name: string, writes: number, fields: object = {}) {
+  async function interrupted(name: string, writes: number, { fields = {}, owner = {} } = {}) {
     let writesLeft = Infinity;
     const { app, at, attempt } = await siteOf(name, () => writesLeft-- > 0);
     for (const container of await missingContainers(clusters.b, app))
@@ -205,7 +205,10 @@ describe.skipIf(!(a && b && client))("while the controllers win every race", () 
       "Secret",
       `${name}/main`,
       { data: { password: btoa("original") }, ...fields },
-      { ...ownedBy(app.database), ...editedAt({ "/data/password": btoa("edited") }) },
+      {
+        ...ownedBy({ ...app.database, ...owner }),
+        ...editedAt({ "/data/password": btoa("edited") }),
+      },
     );
     const root = await temporaryDirectory();
     const file = join(root, "cluster.yaml");
@@ -263,12 +266,23 @@ describe.skipIf(!(a && b && client))("while the controllers win every race", () 
   });
 
   test("a move is not taken back with an edit that cannot be undone", async () => {
-    const { secret, before, shown, moveTo } = await interrupted("lasting", 1, { immutable: true });
+    const { secret, before, shown, moveTo } = await interrupted("lasting", 1, {
+      fields: { immutable: true },
+    });
     expect((await moveTo("./first")).stderr).toMatch(/lasting\/main.*delete that copy/s);
     await b.other.delete(secret);
     const { status, stderr } = await moveTo("./first");
     expect(status, stderr).toBe(0);
     expect((await shown()).data).toEqual(before.data);
+  });
+
+  test("a move that is taken back names a copy that could not be linked", async () => {
+    const { moveTo } = await interrupted("unlinked", 2, {
+      owner: { apiVersion: "unknown.example/v1" },
+    });
+    expect((await moveTo("./first")).stderr).toContain(
+      "unlinked/main: its owner reference is missing",
+    );
   });
 
   test.for(["password", "added"])(
@@ -293,6 +307,20 @@ describe.skipIf(!(a && b && client))("while the controllers win every race", () 
       expect(await a.other.exists(secret)).toBe(true);
     },
   );
+
+  test("a move does not drop a key that a client has added to an orphan", async () => {
+    const { at, environment } = await siteOf("orphan");
+    const owner = manifest("ConfigMap", "default/orphan");
+    const secret = manifest("Secret", "default/orphan", { data: { a: btoa("a") } }, ownedBy(owner));
+    await using from = await openStore(at("a"), { environment });
+    await using to = await openStore("memory:");
+    await to.apply("json", json(owner));
+    for (const store of [from, to]) await store.apply("json", json(secret));
+    await a.other.patch(secret, { data: { added: btoa("added") } });
+    await expect(mix({ routes: [], otherwise: to, retired: [from] })).rejects.toThrow(
+      /different content/,
+    );
+  });
 
   test("a move is not taken back onto an original that is being deleted", async () => {
     const { at, environment } = await siteOf("terminating");

@@ -26,14 +26,15 @@ export function withEditsKept(manifest: Mapping, object: KubeObject): Mapping {
 }
 
 /**
- * Whether the manifest's fields are as applied, or only webhooks have edited the object. As in a
- * read, the fields that other clients have added count only if one of the manifest differs.
+ * Whether no other client has set a field, or removed one of the manifest. If the manifest's fields
+ * are as applied, added metadata does not count, because operators annotate what they see.
  */
 export function hasOnlyWebhookEdits(manifest: Mapping, object: KubeObject): boolean {
-  if (hasFields(manifest, object)) return true;
-  return (
-    clientEntries(object).every(isStoreEntry) && hasFields(withEditsKept(manifest, object), object)
-  );
+  const theirs = clientEntries(object).filter((entry) => !isStoreEntry(entry));
+  if (!hasFields(manifest, object))
+    return theirs.length === 0 && hasFields(withEditsKept(manifest, object), object);
+  const fields = theirs.flatMap(({ fieldsV1 = {} }) => Object.keys(fieldsV1));
+  return fields.every((field) => field === "f:metadata");
 }
 
 /** What the store and the other clients own of one value. */
