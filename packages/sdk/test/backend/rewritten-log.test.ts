@@ -113,6 +113,24 @@ test("a write is not confirmed by a later history that skips its position", asyn
   });
 });
 
+test("a handle recovers from three rollbacks in a row to one position", async () => {
+  log.isConsistent = false;
+  await using store = await open();
+  const rollBack = (name: string): void => {
+    log.records.pop();
+    putOutside(name);
+  };
+  const later = ["second", "third"];
+  log.beforeReply = (call) => {
+    if (call === "load" && later.length > 0) rollBack(later.shift() ?? "");
+    return undefined;
+  };
+  rollBack("first");
+  await clock.move(2_000);
+  expect(store.diagnostics()).toMatchObject({ state: "open", feed: { rollbacks: 1 } });
+  expect(await names(store)).toEqual(["base", "third"]);
+});
+
 test("whatever overlaps, a handle ends up with the system's state and reports only real rollbacks", async () => {
   const step = fc.tuple(
     fc.constantFrom("apply", "apply", "delete", "read", "outside", "lose", "wait", "wait"),

@@ -58,6 +58,29 @@ test.for([
   expect(items.map((item) => item.ref.name)).toEqual(["new", "old"]);
 });
 
+test("a handle recovers from a pooler that has switched servers after each reload", async () => {
+  const server = new SqliteServer();
+  const behind = await stateAfter(server, "base", (store) => store.apply("native", body("old")));
+  const ahead = await stateAfter(server, "next", (store) => store.apply("native", body("new")));
+  await using store = await server.open();
+  behind();
+  let switchesLeft = 3;
+  let isLoading = false;
+  server.intercept = (sql, run) => {
+    const rows = run();
+    if (sql.includes("logged_bytes")) {
+      // A load ends by reading the head. Only the next read of the head sees the other server.
+      if (isLoading && switchesLeft-- > 0) behind();
+      else ahead();
+    }
+    isLoading = sql.startsWith("SELECT ref, revision, envelope");
+    return rows;
+  };
+  const { items } = await store.list("Job", undefined, "native");
+  expect(items.map((item) => item.ref.name)).toEqual(["new", "old"]);
+  expect(switchesLeft).toBeLessThan(0);
+});
+
 test("a write during a load that the server keeps is no rollback", async () => {
   const server = new SqliteServer();
   await using writer = await server.open();

@@ -66,11 +66,11 @@ export class Connection {
     return this.step(this.#open(driver, from));
   }
 
-  /** Consumes the stream until it ends. Resolves to the gap event if that is how it ended. */
+  /** Consumes the stream until it ends. A gap ends it. */
   follow(
     onChanges: (event: FeedEvent & { type: "changes" }) => void,
     onGap: (gap: Gap) => void,
-  ): Promise<Gap | undefined> {
+  ): Promise<void> {
     return this.step(this.#follow(onChanges, onGap));
   }
 
@@ -83,27 +83,21 @@ export class Connection {
   async #follow(
     onChanges: (event: FeedEvent & { type: "changes" }) => void,
     onGap: (gap: Gap) => void,
-  ): Promise<Gap | undefined> {
+  ): Promise<void> {
     const events = this.#events;
     if (events === undefined || !canIterate(events)) throw noStream(events);
     const order = new EventOrder();
-    let gap: Gap | undefined;
     let applied = 0;
     for await (const event of events) {
-      if (this.signal.aborted) return undefined;
+      if (this.signal.aborted) return;
       order.check(event);
-      if (event.type === "gap") {
-        gap = event;
-        onGap(gap);
-        break;
-      }
+      if (event.type === "gap") return onGap(event);
       onChanges(event);
       applied += 1 + event.changes.length;
       if (applied < changesPerTurn) continue;
       applied = 0;
       await pause(this.#clock, 0);
     }
-    return gap;
   }
 }
 

@@ -26,6 +26,8 @@ export class RepeatedGaps {
   #known: Position = 0n;
   /** Aborted by a new position, with which a reload is of use again. */
   #news = new AbortController();
+  /** When the pause after the last gap is over. Undefined if none is due. */
+  #pausesUntil: number | undefined;
 
   /** @param longestMs The longest pause. A stream that lasts this long after a reload works. */
   constructor(clock: Clock, longestMs: number) {
@@ -33,20 +35,27 @@ export class RepeatedGaps {
     this.#longestMs = longestMs;
   }
 
+  /** Whether the next reload has to `pause` first. */
+  get isPausing(): boolean {
+    return this.#pausesUntil !== undefined;
+  }
+
   /** The number of useless reloads, if a stream that has reached this position is still in them. */
   countAt(position: Position): number | undefined {
     return this.#repeats >= leastRepeats && this.#continuesAt(position) ? this.#repeats : undefined;
   }
 
-  /** The stream has reported a gap after this position. Returns whether to `pause`. */
-  found(position: Position): boolean {
+  /** The stream has reported a gap after this position. Each pause is twice as long as the last. */
+  found(position: Position): void {
     if (!this.#continuesAt(position)) {
       this.#repeats = 0;
       this.#known = position;
     } else if (this.#reloadedAt !== undefined) this.#repeats++;
     this.#position = position;
     this.#reloadedAt = undefined;
-    return this.#repeats >= leastRepeats;
+    if (this.#repeats < leastRepeats) return;
+    const ms = Math.min(firstPauseMs * 2 ** (this.#repeats - leastRepeats), this.#longestMs);
+    this.#pausesUntil = this.#clock.now() + ms;
   }
 
   reloaded(): void {
@@ -60,12 +69,17 @@ export class RepeatedGaps {
     if (this.#repeats > 0) this.#news.abort();
   }
 
-  /** Waits twice as long as the last time, unless the store changes. Rejects on an abort. */
+  /** Waits for the rest of the pause, unless the store changes. Rejects on an abort. */
   async pause(signal: AbortSignal): Promise<void> {
-    const ms = Math.min(firstPauseMs * 2 ** (this.#repeats - leastRepeats), this.#longestMs);
+    const ms = Math.max(0, (this.#pausesUntil ?? 0) - this.#clock.now());
     await pause(this.#clock, ms, AbortSignal.any([signal, this.#news.signal]));
-    this.#news = new AbortController();
     signal.throwIfAborted();
+    this.endPause();
+  }
+
+  endPause(): void {
+    this.#pausesUntil = undefined;
+    this.#news = new AbortController();
   }
 
   #continuesAt(position: Position): boolean {
