@@ -28,15 +28,15 @@ export async function openMix(
       ? coordinator.run({ action: isReader ? "read" : "write" })
       : prepareRestore(parts, coordinator, restore, isReader),
   );
-  for (const line of warningsAtStart(parts, decision, purpose)) report?.(line);
+  const { hasRecordedRoutes } = coordinator;
+  for (const line of warningsAtStart(parts, decision, purpose, hasRecordedRoutes)) report?.(line);
   const { onDamage = (line: string): void => report?.(`warning: ${line}`) } = purpose;
   for (const { address } of parts.all.filter((part) => part.hasDamagedRecord))
     onDamage(
       `the mix record in ${address} is damaged, so an old copy of that part would go unnoticed: the next engenho apply or serve repairs it`,
     );
   // Until a writer ends an interrupted change, a retired part may have the only current record.
-  if (coordinator.hasRecordedRoutes && !leavesChangeUnfinished(decision))
-    await parts.closeRetired();
+  if (hasRecordedRoutes && !leavesChangeUnfinished(decision)) await parts.closeRetired();
   const store =
     restore === undefined
       ? fencedStore(parts, coordinator, decision)

@@ -93,17 +93,17 @@ function stateOfDisks(): string {
   );
 }
 
-const seen = { shown: 0, refused: 0, crashed: 0 };
+const seen = { shown: 0, refused: 0, crashed: 0, advised: 0 };
 
 class Run {
   readonly file: string;
   readonly unmounted = new Map<string, Disk>();
   /** There are two after a restore that was interrupted: it may have ended, or not have begun. */
   possible: Content[] = [];
-  /** The stores that the file has named since the mix last opened for writing. */
+  /** The stores that the file has named since the last write, unless the command has freed them. */
   used = new Set<string>();
   named: readonly string[] = [];
-  /** The parts when the mix last opened for writing, without those that may have left since. */
+  /** The parts at the last write, without those that may have left since. */
   anchors: readonly string[] = [];
   isRestoreInDoubt = false;
 
@@ -193,11 +193,23 @@ class Run {
     assert.equal(store.resourceCount(), Object.keys(content).length);
     seen.shown++;
     this.possible = [content];
-    if (!readOnly) {
-      this.anchors = this.named;
-      this.used = new Set(this.named);
-    }
     return store;
+  }
+
+  /** A program records its routes only with its first write, or with a move. */
+  recorded(): void {
+    this.anchors = this.named;
+    this.used = new Set(this.named);
+  }
+
+  /** Later files leave out each retired part that a reader says can be removed. */
+  async followAdvice(): Promise<void> {
+    const { stderr } = await engenho("get", "secrets", "--store", this.file, "--backend", backend);
+    for (const one of this.used)
+      if (stderr.includes(`${one} is empty, and can be removed`)) {
+        this.used.delete(one);
+        seen.advised++;
+      }
   }
 
   async write(key: string, value: number | null): Promise<void> {
@@ -208,6 +220,7 @@ class Run {
     if (value !== null) await store.apply("native", envelope);
     else if (old !== undefined) await store.delete(ref);
     this.possible = [value === null ? others : { ...others, [key]: value }];
+    if (value !== null || old !== undefined) this.recorded();
   }
 
   async restore(content: Content, writesLeft: number): Promise<void> {
@@ -259,12 +272,14 @@ test(
           { "Secret/shop/x": 1, "Secret/ci/x": 2, "Pod/ci/x": 3, "ConfigMap/shop/x": 4 },
           Infinity,
         );
+        run.recorded();
         await run.take({ type: "start", crashAfter: Infinity });
         for (const next of steps) await run.take(next);
 
         // Refusing for ever would also be safe. With its disks back, the mix must open again.
         run.mount();
         if (run.isRestoreInDoubt) return;
+        await run.followAdvice();
         await run.route({ ...first, otherwise: run.anchors[0] ?? "" });
         await using store = await run.open(Infinity);
         expect(store).toBeDefined();
@@ -276,11 +291,15 @@ test(
     const examples = Array.from({ length: 15 }, (_, writes): [Step[]] => [
       [{ type: "route", ...retiring, crashAfter: writes }],
     ]);
-    await fc.assert(property, {
-      examples,
-      numRuns: examples.length + numRuns,
-      seed: Number(process.env["SEED"]),
-    });
-    expect(Math.min(...Object.values(seen))).toBeGreaterThan(10);
+    // An empty part needs no move, so opening the mix does not record its retirement.
+    examples.push([
+      [
+        { type: "restore", content: {}, crashAfter: Infinity },
+        { type: "route", ...retiring, crashAfter: Infinity },
+      ],
+    ]);
+    await fc.assert(property, { examples, numRuns: examples.length + numRuns });
+    expect(Math.min(seen.shown, seen.refused, seen.crashed)).toBeGreaterThan(10);
+    expect(seen.advised).toBeGreaterThan(0);
   },
 );

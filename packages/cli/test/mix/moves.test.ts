@@ -98,6 +98,19 @@ test("a retired part is emptied, and can then be deleted", async () => {
   expect((await engenho("serve", site.path("rest"), "-p", "0")).status).toBe(0);
 });
 
+test("only a writer frees a retired part that was empty already", async () => {
+  const site = await siteWith(split, configMap("settings"));
+  const advice = async () => (await engenho("get", "configmaps", "--store", site.file)).stderr;
+  await site.route({ otherwise: "./rest", retired: ["./secrets"] });
+  expect(await advice()).toContain("./secrets is still needed");
+  expect((await site.apply(configMap("settings"))).stderr).toContain("./secrets is empty, and can");
+  // Other routes that are not recorded yet do not matter.
+  await site.route({ ...withEvents, retired: ["./secrets"] });
+  expect(await advice()).toContain("./secrets is empty, and can be removed");
+  await site.route(withEvents);
+  expect(await site.apply(configMap("settings"))).toMatchObject({ status: 0, stderr: "" });
+});
+
 test("a store can be split into a part inside its own directory", async () => {
   const site = await siteWith("./rest");
   await site.route({ ...moving, routes: [{ kinds: ["Secret"], store: "./rest/secrets" }] });
