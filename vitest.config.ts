@@ -91,7 +91,6 @@ const mockable = { server: {} };
 const hangsMs = 600_000;
 
 const onSystemd: ProjectOptions = {
-  setupFiles,
   testTimeout: 240_000,
   hookTimeout: 240_000,
   expect: { poll: { timeout: 60_000 } },
@@ -112,7 +111,7 @@ const projects: readonly TestProjectInlineConfiguration[] = [
     isolate: measuresCoverage,
     // Many fixtures import private modules.
     env: { ...env, ...fromSource },
-    setupFiles: [`${import.meta.dirname}/tools/tests/expect-idle.ts`],
+    setupFiles: [...setupFiles, `${import.meta.dirname}/tools/tests/expect-idle.ts`],
   }),
   ...sharingProcesses("packages/backend-fs", {
     // These files mock modules, or fake timers before a module loads.
@@ -133,7 +132,6 @@ const projects: readonly TestProjectInlineConfiguration[] = [
   // Compared with a real etcd.
   project("packages/etcd-face", {
     env: unsynced,
-    setupFiles,
     hookTimeout: 240_000,
     isolate: false,
   }),
@@ -154,8 +152,8 @@ const projects: readonly TestProjectInlineConfiguration[] = [
     hookTimeout: 1_200_000,
     expect: { poll: { timeout: 60_000 } },
   }),
-  project("packages/backend-nomad", { setupFiles }),
-  project("packages/backend-postgres", { setupFiles }),
+  project("packages/backend-nomad"),
+  project("packages/backend-postgres"),
   project("packages/testbed", { hookTimeout: 1_200_000 }),
   project("examples/custom-backend"),
   project("examples/etcd-log", { env: unsynced }),
@@ -223,7 +221,6 @@ function sharingProcesses(
       ...options,
       ...ofIsolated,
       name: `${root}, isolated`,
-      setupFiles,
       include: files,
     }),
   ];
@@ -257,6 +254,7 @@ function project(root: string, options: ProjectOptions = {}): TestProjectInlineC
       // Polls usually wait for another process on a busy machine.
       expect: { poll: { timeout: 10_000 } },
       env,
+      setupFiles,
       server: native,
       // The workers already use every core, so parallel garbage collection would not help.
       execArgv: ["--single-threaded-gc", "--min-semi-space-size=32", ...hiddenWarnings],

@@ -4,7 +4,7 @@
  */
 
 import { type Clock, createBackend, type StoreBackend, type WatchEvent } from "@engenho/sdk";
-import fc, { type Scheduler } from "fast-check";
+import fc, { type Scheduler, type SchedulerAct } from "fast-check";
 import { expect, test } from "vitest";
 import { body, ref } from "../support.ts";
 import { SharedSystem, SystemDriver } from "./shared-system.ts";
@@ -54,13 +54,22 @@ test(
   async () => {
     await fc.assert(
       fc.asyncProperty(program, fc.scheduler(), (given, scheduler) =>
-        scheduler.waitFor(run(given, scheduler)),
+        scheduler.waitFor(run(given, scheduler), limitSteps()),
       ),
       { numRuns: isThorough ? 5_000 : 200 },
     );
   },
   isThorough ? 300_000 : 30_000,
 );
+
+/** The scheduler never yields to a timer, so no timeout would end a case that retries for ever. */
+function limitSteps(): SchedulerAct {
+  let left = 10_000;
+  return async (step) => {
+    if (left-- === 0) throw new Error("the case does not end");
+    await step();
+  };
+}
 
 /** Pauses end when the scheduler picks them, and timeouts never expire. */
 function clockOf(scheduler: Scheduler): Clock {
