@@ -46,7 +46,7 @@ export interface UnitStoreOptions {
   readonly adopt?: boolean;
   /**
    * How long a delete waits for its unit to stop, in milliseconds. After that its outcome is
-   * `pending`. Default 10,000.
+   * `pending`. A close waits as long for systemd to reload. Default 10,000.
    */
   readonly stopTimeoutMs?: number;
   /**
