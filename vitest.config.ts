@@ -141,7 +141,7 @@ const projects: readonly TestProjectInlineConfiguration[] = [
   project("packages/backend-systemd", onSystemd),
   onCurrentSystemd("packages/backend-systemd", {
     ...onSystemd,
-    include: [isSoak ? "test/*.test.ts" : "test/{pods,pod-runtime}.test.ts"],
+    include: [isSoak ? "test/*.test.ts" : "test/{pods,pod-runtime,side-effects}.test.ts"],
     // Only the host's release has docker.
     exclude: ["test/docker.test.ts"],
   }),

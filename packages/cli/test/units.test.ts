@@ -45,6 +45,8 @@ const show = async (unit: string, property: string): Promise<string> =>
 
 const install = "[Install]\nWantedBy=multi-user.target\n";
 const sleeps = "[Service]\nExecStart=/bin/sleep infinity\n";
+/** Its start ends only when the program runs, so that an apply sees a failure on any machine. */
+const execs = `${sleeps}Type=exec\n`;
 
 describe.skipIf(problem !== undefined)("units", () => {
   test("in plain files run after one apply, in any order, and doctor accepts the idle ones", async () => {
@@ -93,6 +95,84 @@ describe.skipIf(problem !== undefined)("units", () => {
     expect(complaint).toMatch(/^bad\/setup.service: .*exit-code 1/m);
     expect(complaint).toMatch(/^warning: bad\/setup.service: Restart in line 4/m);
     await engenho("delete", "-f", "bad");
+  });
+
+  test("that a drop-in or a template breaks make apply fail, unlike those that it leaves alone", async () => {
+    const fails = `[Service]\nType=oneshot\nExecStart=/bin/false\n${install}`;
+    const nice = "[Service]\nNice=1\n";
+    const instance = (name: string): string =>
+      JSON.stringify({
+        apiVersion: "systemd.engenho.dev/v1",
+        kind: "Service",
+        metadata: { name },
+        spec: { Install: { WantedBy: "multi-user.target" } },
+      });
+    writeFiles({
+      "old/failing.service": execs + install,
+      "old/needy.service": execs + install,
+      "old/off.service": fails,
+      "old/own@.service": execs,
+      "old/own@file.service": fails,
+      "old/pool@.service": execs,
+      "old/a.json": instance("pool@a"),
+      "old/b.json": instance("pool@b"),
+    });
+    expect((await engenho("apply", "-f", "old")).complaint).toContain("2 units stored, but not");
+    await machine.run("systemctl", "disable", "off");
+
+    const changes = {
+      "new/failing.service.d/nice.conf": nice,
+      "new/failing.service.d/user.conf": "[Service]\nUser=nobody-here\n",
+      "new/needy.service.d/needs.conf": "[Unit]\nRequires=absent.service\n",
+      "new/off.service.d/nice.conf": nice,
+      "new/own@.service": execs + nice,
+      "new/pool@.service": `${execs}ExecStartPre=/bin/test %i = a\n`,
+    };
+    writeFiles(changes);
+    const { code, complaint } = await engenho("apply", "-f", "new");
+    expect(code).toBe(1);
+    expect(complaint).toMatch(/^new\/failing.service.d\/user.conf: failing.service: .*217/m);
+    expect(complaint).toMatch(/^new\/needy.service.d\/needs.conf: .*refused.*absent.service/m);
+    expect(complaint).toMatch(/^new\/pool@.service: pool@b.service: it is failed/m);
+    expect(complaint).not.toMatch(/^new\/(off|own)/m);
+    expect(complaint).toContain("3 units stored, but not running");
+    const dropIns = Object.keys(changes).filter((file) => file.endsWith(".conf"));
+    expect(await engenho("delete", "-f", ["old", ...dropIns].join())).toMatchObject({ code: 0 });
+  });
+
+  test("that are busy mounts keep their options, with a warning and no failure", async () => {
+    const mount = `${install}[Mount]\nWhat=tmpfs\nType=tmpfs\nWhere=/srv/busy\n`;
+    const options = async (): Promise<string> =>
+      (await machine.run("findmnt", "--output=OPTIONS", "/srv/busy")).output;
+    writeFiles({ "busy/srv-busy.mount": mount });
+    expect(await engenho("apply", "-f", "busy")).toMatchObject({ code: 0, complaint: "" });
+    const user = ["--unit=user", "--service-type=exec", "sh", "-c", "exec sleep 1d >/srv/busy/a"];
+    await machine.run("systemd-run", ...user);
+    await expect.poll(() => fs.existsSync(join(machine.root, "srv/busy/a"))).toBe(true);
+
+    const warned = {
+      code: 0,
+      complaint: expect.stringMatching(/not be unmounted.*systemctl restart srv-busy.mount/),
+    };
+    writeFiles({
+      "busy/srv-busy.mount": `${mount}Options=noexec\n`,
+      "busy/srv-busy.mount.d/mode.conf": "[Mount]\nDirectoryMode=0700\n",
+    });
+    const changed = await engenho("apply", "-f", "busy");
+    expect(changed).toMatchObject(warned);
+    expect(changed.complaint).toMatch(/^warning: busy\/srv-busy.mount: .*not be unmounted/m);
+    expect(changed.complaint).toMatch(/^warning: .*\/mode.conf: .*not be unmounted/m);
+    expect(await options()).not.toContain("noexec");
+    expect(await engenho("doctor")).toMatchObject({ code: 0 });
+
+    // An unchanged apply does not try again, because the tmpfs would lose its content.
+    await machine.run("systemctl", "stop", "user");
+    expect(await engenho("apply", "-f", "busy")).toMatchObject(warned);
+    expect(fs.existsSync(join(machine.root, "srv/busy/a"))).toBe(true);
+    await machine.run("systemctl", "restart", "srv-busy.mount");
+    expect(await options()).toContain("noexec");
+    expect(await engenho("apply", "-f", "busy")).toMatchObject({ code: 0, complaint: "" });
+    await engenho("delete", "-f", "busy");
   });
 
   test("that were disabled stay so when they are read, and each command reports it", async () => {
