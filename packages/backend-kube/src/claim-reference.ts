@@ -46,8 +46,18 @@ async function uidOfClaim(
   if (namesVolume && claim.metadata.deletionTimestamp === undefined) return claim.metadata.uid;
   // A volume that exists stays bound. It stays released unless the manifest clears the uid.
   if (isSameClaim && (uid || live?.status?.phase === "Bound")) return liveRef.uid;
+  return keepsGivenUid(given, { isHidden }) ? uid : undefined;
+}
+
+/**
+ * Whether a new volume keeps the uid in its given `claimRef`, so that no other claim gets it.
+ *
+ * @param claim `isHidden` if the user may not read it.
+ */
+export function keepsGivenUid(given: Mapping, claim: { readonly isHidden: boolean }): boolean {
+  if (!mappingAt(given, "spec", "claimRef").get("uid")) return false;
   // The given uid may release the volume, which destroys nothing under this policy.
   const policy = mappingAt(given, "spec").get("persistentVolumeReclaimPolicy") ?? "Retain";
   const wasReleased = mappingAt(given, "status").get("phase") === "Released";
-  return policy === "Retain" && (isHidden || wasReleased) ? uid || undefined : undefined;
+  return policy === "Retain" && (claim.isHidden || wasReleased);
 }

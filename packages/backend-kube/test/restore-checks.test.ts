@@ -261,6 +261,41 @@ describe.skipIf(plane === undefined)("before it writes, a restore", () => {
     ]);
   });
 
+  describe("with two volumes that name one claim", () => {
+    const inPhase = (phase: string, object: Manifest) => ({ ...object, status: { phase } });
+    const old = volume("old", reservedFor("data", "earlier-uid"));
+    const current = volume("current", reservedFor("data", "later-uid"));
+    const released = inPhase("Released", old);
+    const policy = { ...Object(old).spec, persistentVolumeReclaimPolicy: "Delete" };
+
+    async function warningsOf(manifests: readonly object[]): Promise<string[] | undefined> {
+      const store = await open(cluster, { kinds: ["PersistentVolume", "PersistentVolumeClaim"] });
+      return (await store.validateRestore?.(await snapshotOf(...manifests)))?.toSorted();
+    }
+
+    test.for([
+      ["the status is lost", [old]],
+      ["the claim names neither", [old, claim("data")]],
+      ["the old one lacks its uid", [inPhase("Released", volume("old", reservedFor("data")))]],
+      ["the old one is not retained", [{ ...released, spec: policy }]],
+      ["only a third stays released", [old, { ...released, metadata: { name: "oldest" } }]],
+    ] as const)("warns of both if %s", async ([, more]) => {
+      expect(await warningsOf([current, ...more])).toEqual([
+        expect.stringMatching(/^PersistentVolume current: the volume old .* claim default\/data,/),
+        expect.stringMatching(/^PersistentVolume old: the volume current .* claim default\/data,/),
+      ]);
+    });
+
+    test.for([
+      ["the claim names one", [old, current, claim("data", "current")]],
+      ["the old one stays released", [released, inPhase("Bound", current)]],
+      ["the claimRef is empty", [volume("old", {}), volume("current", {})]],
+      ["the namespaces differ", [current, volume("old", { namespace: "other", name: "data" })]],
+    ] as const)("is silent if %s", async ([, manifests]) => {
+      expect(await warningsOf(manifests)).toEqual([]);
+    });
+  });
+
   test("does not advise deleting a claim whose spec cannot be changed", async () => {
     const store = await storeWith(claim("grown", "one"));
     const reason = await refusalOf(store, claim("grown", "two"));
