@@ -1,11 +1,20 @@
-/** What the cluster's controllers and webhooks do with the objects that a restore writes. */
+/** What the cluster's controllers and webhooks do with the objects of a restore or a move. */
 
-import type { StoreBackend } from "@engenho/sdk";
+import { decodeSnapshot, type StoreBackend } from "@engenho/sdk";
+import { asMovePlan } from "@engenho/sdk/internal";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { editedAt, startEditingWebhook } from "./editing-webhook.ts";
-import { jobSpec, type Manifest, manifest, otherUser, ownedBy } from "./objects.ts";
+import { jobSpec, type Manifest, manifest, otherUser, ownedBy, workload } from "./objects.ts";
 import { isWrite, startProxy } from "./proxy.ts";
-import { controlPlane, failureOf, json, open, requesterOf, snapshotOf } from "./support.ts";
+import {
+  controlPlane,
+  failureOf,
+  json,
+  makeGuestAdmin,
+  open,
+  requesterOf,
+  snapshotOf,
+} from "./support.ts";
 
 const plane = await controlPlane({
   withControllers: true,
@@ -83,7 +92,7 @@ describe.skipIf(plane === undefined)("with controllers", () => {
   }
 
   const live = async (object: Manifest) => Object(await other.get(object));
-  const phaseOf = async (object: Manifest) => (await live(object)).status.phase;
+  const phaseOf = async (object: Manifest) => (await live(object)).status?.phase;
   const claimUidIn = async (object: Manifest) => (await live(object)).spec.claimRef.uid;
 
   async function expectOwned(dependent: Manifest, owner: Manifest): Promise<void> {
@@ -386,6 +395,147 @@ describe.skipIf(plane === undefined)("with controllers", () => {
       expect(await failureOf(store.apply("json", json(owned)))).toMatchObject({
         code: "permission_denied",
       });
+    });
+  });
+
+  describe("a disk", () => {
+    const [administrator, team] = ["an administrator", "a user who may not list volumes"];
+    const users = [administrator, team];
+    const diskKinds = ["Deployment", "PersistentVolumeClaim", "Pod", "StatefulSet"];
+    const containers = [{ name: "a", image: "a" }];
+
+    /** A store in a namespace of its own, whose storage class has the same name. */
+    async function site(user: string) {
+      const namespace = `disks${count++}`;
+      await other.create(manifest("Namespace", namespace));
+      await makeGuestAdmin(cluster, namespace);
+      const bearerToken = user === administrator ? cluster.token : cluster.guestToken;
+      const store = await open(cluster, {
+        bearerToken,
+        kinds: diskKinds,
+        namespaces: [namespace],
+      });
+      const spec = { ...Object(claim("any")).spec, storageClassName: namespace };
+      const claimOf = (name: string, metadata: object = {}) =>
+        manifest("PersistentVolumeClaim", `${namespace}/${name}`, { spec }, metadata);
+      const podOf = (name: string, volumes: readonly object[] = []) =>
+        manifest("Pod", `${namespace}/${name}`, { spec: { containers, volumes } });
+      const setOf = (replicas: number, whenDeleted?: string) =>
+        manifest("StatefulSet", `${namespace}/app`, {
+          spec: {
+            ...workload("app"),
+            replicas,
+            podManagementPolicy: "Parallel",
+            persistentVolumeClaimRetentionPolicy: { whenDeleted },
+            volumeClaimTemplates: [{ metadata: { name: "data" }, spec }],
+          },
+        });
+      const ephemeral = (name: string) => ({ name, ephemeral: { volumeClaimTemplate: { spec } } });
+
+      /** Gives the claim a volume, once that claim exists. */
+      async function bind(name: string, persistentVolumeReclaimPolicy = "Delete"): Promise<void> {
+        const claimRef = { namespace, name };
+        const fields = { claimRef, persistentVolumeReclaimPolicy, storageClassName: namespace };
+        await other.create(volume(`${namespace}-${name}`, fields));
+        await expect.poll(() => phaseOf(claimOf(name))).toBe("Bound");
+      }
+
+      /** As an operator does it, so that only the disk is a reason to keep the Pod. */
+      async function giveClaim(pod: Manifest, name: string): Promise<void> {
+        const { uid } = (await live(pod)).metadata;
+        const owner = { apiVersion: "v1", kind: "Pod", name: pod.metadata.name, uid };
+        await other.create(claimOf(name, { ownerReferences: [{ ...owner, controller: true }] }));
+        await bind(name);
+      }
+
+      /** Why the store's resources may not move, by their names. */
+      async function refusals(): Promise<Record<string, string>> {
+        const removing = decodeSnapshot(await store.snapshot()).map(({ ref }) => ref);
+        const kept = (await store.wouldKeep?.(asMovePlan({ removing, staying: [] }))) ?? [];
+        return Object.fromEntries(kept.map(({ ref, reason }) => [ref.name, reason]));
+      }
+
+      return { namespace, store, claimOf, podOf, setOf, ephemeral, bind, giveClaim, refusals };
+    }
+
+    const refusalFor = (user: string, name: string): unknown =>
+      expect.stringMatching(
+        user === administrator
+          ? `-${name}, whose reclaim policy is Delete`
+          : `may list PersistentVolumes, or leave the claim ${name} behind: .* ownerReferences`,
+      );
+
+    test.for(users)("that may be destroyed stops the move of its claim by %s", async (user) => {
+      const { store, claimOf, bind, refusals } = await site(user);
+      await restore(store, claimOf("deleted"), claimOf("retained"), claimOf("unbound"));
+      await Promise.all([bind("deleted"), bind("retained", "Retain")]);
+      expect(await refusals()).toEqual({
+        deleted: refusalFor(user, "deleted"),
+        ...(user === team && { retained: refusalFor(user, "retained") }),
+      });
+    });
+
+    test("that is hidden stops a StatefulSet's move only while that owns the claim", async () => {
+      const { store, claimOf, setOf, bind, refusals } = await site(team);
+      const ownersOf = async (name: string) => (await live(claimOf(name))).metadata.ownerReferences;
+      const names = ["data-app-0", "data-app-1"] as const;
+      await restore(store, setOf(2));
+      await Promise.all(names.map((name) => bind(name)));
+      expect(await refusals()).toEqual({});
+
+      await restore(store, setOf(2, "Delete"));
+      for (const name of names) await expect.poll(() => ownersOf(name)).toHaveLength(1);
+      expect(await refusals()).toEqual({ app: refusalFor(team, names[0]) });
+
+      // The controller frees only the claims of Pods that exist.
+      await restore(store, setOf(1, "Delete"));
+      await expect.poll(async () => (await live(setOf(1))).status.replicas).toBe(1);
+      await restore(store, setOf(1, "Retain"));
+      await expect.poll(() => ownersOf(names[0])).toBeUndefined();
+      expect(await refusals()).toEqual({ app: refusalFor(team, names[1]) });
+      await other.patch(claimOf(names[1]), { metadata: { ownerReferences: null } });
+      expect(await refusals()).toEqual({});
+    });
+
+    test.for(users)("of an ephemeral volume does not stop a move by %s", async (user) => {
+      const { namespace, store, ephemeral, bind, refusals } = await site(user);
+      const { template, ...spec } = Object(workload("web"));
+      template.spec.volumes = [ephemeral("scratch")];
+      await restore(
+        store,
+        manifest("Deployment", `${namespace}/web`, { spec: { ...spec, template } }),
+      );
+      const path = `/api/v1/namespaces/${namespace}/persistentvolumeclaims`;
+      const firstClaim = async () => Object(await request("GET", path)).items[0]?.metadata.name;
+      await bind(await vi.waitUntil(firstClaim, 60_000));
+      expect(await refusals()).toEqual({});
+    });
+
+    test.for(users)("of any other claim stops the move of its Pod by %s", async (user) => {
+      const { store, podOf, ephemeral, bind, giveClaim, refusals } = await site(user);
+      const mounted = { name: "data", persistentVolumeClaim: { claimName: "db-data" } };
+      const [db, app] = [podOf("db", [mounted, ephemeral("scratch")]), podOf("app")];
+      await restore(store, db, app);
+      await Promise.all([
+        bind("db-scratch"),
+        giveClaim(db, "db-data"),
+        giveClaim(app, "app-b-data"),
+      ]);
+      // This Pod's ephemeral volume would have the name of the other's claim.
+      await other.create(podOf("app-b", [ephemeral("data")]));
+      expect(await refusals()).toEqual({
+        db: refusalFor(user, "db-data"),
+        app: refusalFor(user, "app-b-data"),
+      });
+    });
+
+    test("that is hidden does not keep a restore from deleting its claim or owner", async () => {
+      const { store, claimOf, podOf, setOf, bind, giveClaim } = await site(team);
+      const objects = [claimOf("alone"), podOf("db"), setOf(1, "Delete")];
+      await restore(store, ...objects);
+      await Promise.all([bind("alone"), bind("data-app-0"), giveClaim(podOf("db"), "db-data")]);
+      expect(await restore(store)).toEqual([]);
+      for (const object of objects) expect(await other.get(object)).toBeUndefined();
     });
   });
 

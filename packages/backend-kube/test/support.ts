@@ -15,7 +15,7 @@ import {
   serverForTests,
   startControlPlane,
 } from "@engenho/testbed";
-import { afterAll, onTestFinished } from "vitest";
+import { afterAll, onTestFinished, vi } from "vitest";
 import { createKubeBackend, type KubeBackendOptions } from "../src/index.ts";
 import type { KubeObject } from "../src/objects/kube-object.ts";
 import { type SendRequest, requester } from "./request.ts";
@@ -133,6 +133,20 @@ export async function guestKubeconfig(plane: ControlPlane, namespace: string): P
   const path = `${plane.kubeconfig}-${namespace}`;
   await writeFile(path, JSON.stringify(config));
   return path;
+}
+
+/** Gives the user `guest` the role `admin` in a namespace. The cluster must have controllers. */
+export async function makeGuestAdmin(plane: ControlPlane, namespace: string): Promise<void> {
+  const path = `/apis/rbac.authorization.k8s.io/v1/namespaces/${namespace}/rolebindings`;
+  await requester(plane)("POST", path, {
+    metadata: { name: "guest" },
+    roleRef: { kind: "ClusterRole", name: "admin" },
+    subjects: [{ kind: "User", name: "guest" }],
+  });
+  // A controller fills in that role in steps, and the authorizer sees each after a delay.
+  const asGuest = requester({ ...plane, token: plane.guestToken });
+  for (const plural of ["secrets", "persistentvolumeclaims"])
+    await vi.waitFor(() => asGuest("GET", `/api/v1/namespaces/${namespace}/${plural}`), 60_000);
 }
 
 /** One line for each namespace and each ConfigMap outside kube-system, with its version. */

@@ -6,7 +6,11 @@ import { startEditingWebhook } from "../../../packages/backend-kube/test/editing
 import { groupOfTests } from "../../../packages/backend-kube/test/kinds.ts";
 import { manifest, otherUser, ownedBy } from "../../../packages/backend-kube/test/objects.ts";
 import { isWrite, startProxy } from "../../../packages/backend-kube/test/proxy.ts";
-import { controlPlane, requesterOf } from "../../../packages/backend-kube/test/support.ts";
+import {
+  controlPlane,
+  makeGuestAdmin,
+  requesterOf,
+} from "../../../packages/backend-kube/test/support.ts";
 
 export type Cluster = NonNullable<Awaited<ReturnType<typeof startCluster>>>;
 
@@ -115,8 +119,15 @@ export async function startCluster() {
     await vi.waitFor(discovery, eventually);
   }
 
+  /** Returns the token of a user who has only the role `admin` in this namespace. */
+  async function adminOf(namespace: string): Promise<string> {
+    await makeGuestAdmin(cluster, namespace);
+    return cluster.guestToken;
+  }
+
   return {
     token: plane.token,
+    adminOf,
     kubeconfig: plane.kubeconfig,
     other,
     settle,

@@ -5,7 +5,7 @@
  */
 
 import { execFile } from "node:child_process";
-import { writeFile } from "node:fs/promises";
+import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { openStore } from "@engenho/cli";
@@ -192,6 +192,67 @@ describe.skipIf(!(a && b && client))("while the controllers win every race", () 
     await using source = await openStore(at("a"), { environment });
     const left = decodeSnapshot(await source.snapshot()).map(({ ref }) => ref.kind);
     expect(left.filter((kind) => movable.includes(kind))).toEqual([]);
+  });
+
+  /** A StatefulSet whose move is refused, because the user has only the role `admin` for it. */
+  async function refusedForTeam(name: string) {
+    const { app, environment, attempt } = await siteOf(name);
+    for (const { other } of Object.values(clusters))
+      await other.create(manifest("Namespace", name));
+    const config = JSON.parse(await readFile(environment.KUBECONFIG, "utf8"));
+    config.users.push({ name: "team", user: { token: await clusters.a.adminOf(name) } });
+    const apply = async (user: "team" | "a", store: string, items: readonly unknown[]) => {
+      config.contexts[0].context = { cluster: "a", user, namespace: name };
+      await writeFile(environment.KUBECONFIG, JSON.stringify(config));
+      const list = JSON.stringify({ apiVersion: "v1", kind: "List", items });
+      return attempt("apply", "-f", await fileWith("list.json", list), "--store", store);
+    };
+    const kinds = ["PersistentVolumeClaim", "StatefulSet"];
+    const at = (context: string) =>
+      `kube:${context}?store=${name}&kinds=${kinds.join()}&timeout=300s`;
+    await clusters.a.other.delete(app.spare);
+    for (const volume of app.volumes) await clusters.a.other.create(volume);
+    // The store has the first claim, and the StatefulSet's controller makes the second.
+    const filled = await apply("team", at("a"), [app.claims[0], app.set]);
+    expect(filled.status, filled.stderr).toBe(0);
+    await clusters.a.settle(name);
+    const store = { routes: [{ kinds, store: at("b") }], otherwise: "./rest", retired: [at("a")] };
+    const faces = [{ name: "m", protocol: "kubernetes", store }];
+    const file = await fileWith("cluster.yaml", JSON.stringify({ faces }));
+    const move = (user: "team" | "a") => apply(user, file, app.containers.slice(0, 1));
+
+    const { status, stderr } = await move("team");
+    expect([status, stderr]).toEqual([1, expect.stringContaining("leave the claim data-app-0")]);
+    expect(await clusters.b.other.exists(app.set)).toBe(false);
+    const expectMoved = async (user: "team" | "a"): Promise<void> => {
+      const moved = await move(user);
+      expect(moved.status, moved.stderr).toBe(0);
+      await clusters.a.settle(name);
+      expect(await clusters.a.other.exists(app.set)).toBe(false);
+      expect(await clusters.b.other.exists(app.set)).toBe(true);
+      await app.expectDisks();
+    };
+    return { app, expectMoved };
+  }
+
+  test("a user who may not list volumes can move by leaving the claims behind", async () => {
+    const { app, expectMoved } = await refusedForTeam("behind");
+    const persistentVolumeClaimRetentionPolicy = { whenDeleted: "Retain" };
+    await a.other.patch(app.set, { spec: { persistentVolumeClaimRetentionPolicy } });
+    await a.settle(app.name);
+    const metadata = { ownerReferences: null, labels: { "engenho.dev/store": null } };
+    for (const claim of app.claims) await a.other.patch(claim, { metadata });
+    await expectMoved("team");
+    for (const claim of app.claims)
+      expect(await a.other.get(claim)).toMatchObject({ status: { phase: "Bound" } });
+  });
+
+  test("an administrator can move the retained claims of such a user", async () => {
+    const { app, expectMoved } = await refusedForTeam("helped");
+    for (const volume of app.volumes)
+      await a.other.patch(volume, { spec: { persistentVolumeReclaimPolicy: "Retain" } });
+    await expectMoved("a");
+    expect(await b.other.exists(app.claims[0] as Manifest)).toBe(true);
   });
 
   /** A mix in directories, whose Secret has been copied into the second cluster. */
