@@ -52,23 +52,11 @@ describe.for([compaction, rollback])("a gap because the log was $reason", (gap) 
     expect(store.resourceCount()).toBe(1);
   });
 
-  test("is reloaded although the first load fails", async () => {
-    await using store = await open(driver);
-    driver.entries = [entry("new")];
-    driver.onLoad = vi.fn<() => Promise<void>>().mockImplementationOnce(refuse);
-    await driver.send(gap);
-    await driver.clock.move(1_000);
-    expect(store.resourceCount()).toBe(1);
-  });
-
-  test.for([
-    { what: "sync fails", fault: () => (driver.sync = () => driver.delay(50).then(refuse)) },
-    { what: "load fails", fault: () => (driver.onLoad = () => driver.delay(200).then(refuse)) },
-  ])("causes few loads if it never ends, and $what", async ({ fault }) => {
+  test("causes few loads if it never ends, and sync fails", async () => {
     await using store = await open(driver);
     driver.isConsistent = false;
     driver.changes = (_, signal) => driver.delay(200).then(() => yielding([gap], signal));
-    fault();
+    driver.sync = () => driver.delay(50).then(refuse);
     await driver.send(gap);
     await driver.clock.move(60_000);
     expect(driver.loads).toBeGreaterThan(10);
@@ -76,6 +64,17 @@ describe.for([compaction, rollback])("a gap because the log was $reason", (gap) 
     const [error] = await Promise.all([failure(names(store)), driver.clock.move(200)]);
     expect(error.code).toBe("unavailable");
   });
+});
+
+test("a driver that reconnects only in changes recovers from a failed reload", async () => {
+  await using store = await open(driver);
+  driver.entries = [entry("new")];
+  driver.onLoad = refuse;
+  driver.onConnect = () => void (driver.onLoad = () => {});
+  await driver.send(compaction);
+  await driver.clock.move(100);
+  await driver.send(compaction);
+  expect(store.resourceCount()).toBe(1);
 });
 
 test("a load from before a rollback is not shown while repeated gaps delay the reload", async () => {
