@@ -140,6 +140,42 @@ describe.skipIf(problem !== undefined)("units", () => {
     expect(await engenho("delete", "-f", ["old", ...dropIns].join())).toMatchObject({ code: 0 });
   });
 
+  test("that end well and wait for their next run do not make apply fail", async () => {
+    const polls = "[Service]\nExecStart=/bin/true\nRestart=always\nRestartSec=1h\n";
+    writeFiles({ "polls/poll.service": polls + install });
+    await engenho("apply", "-f", "polls");
+    await expect.poll(() => show("poll", "SubState")).toBe("auto-restart");
+    // The start then ends only after the program has, on any machine.
+    const dropIn = "[Service]\nExecStartPost=/bin/sh -c 'while kill -0 $MAINPID; do :; done; :'\n";
+    writeFiles({ "polls/poll.service.d/wait.conf": dropIn });
+    expect(await engenho("apply", "-f", "polls")).toMatchObject({
+      code: 0,
+      complaint: expect.stringMatching(/^warning: .*wait.conf: poll.service: it is activating/m),
+    });
+    await engenho("delete", "-f", "polls");
+  });
+
+  test("that lose their RequiredBy first are deleted without stopping that unit", async () => {
+    const step = "[Service]\nType=oneshot\nRemainAfterExit=yes\nExecStart=/bin/true\n";
+    writeFiles({ "login.service": sleeps + install });
+    writeFiles({ "keys.service": `${step}[Install]\nRequiredBy=login.service\n` });
+    await engenho("apply", "-f", "login.service,keys.service");
+    expect(await show("login", "Requires")).toContain("keys.service");
+    const pid = await show("login", "MainPID");
+    writeFiles({ "keys.service": step });
+    await engenho("apply", "-f", "keys.service");
+    expect(await engenho("delete", "-f", "keys.service")).toMatchObject({ code: 0 });
+    expect(await show("login", "MainPID")).toBe(pid);
+    await engenho("delete", "-f", "login.service");
+  });
+
+  test("that are hooks are named once in their warning", async () => {
+    writeFiles({ "hook.service": `${sleeps}[Install]\nWantedBy=sleep.target\n` });
+    const { complaint } = await engenho("apply", "-f", "hook.service");
+    expect(complaint).toMatch(/^warning: hook.service: it is enabled, but not started/);
+    await engenho("delete", "-f", "hook.service");
+  });
+
   test("that are busy mounts keep their options, with a warning and no failure", async () => {
     const mount = `${install}[Mount]\nWhat=tmpfs\nType=tmpfs\nWhere=/srv/busy\n`;
     const options = async (): Promise<string> =>
