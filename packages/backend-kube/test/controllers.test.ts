@@ -1,6 +1,6 @@
 /** What the cluster's controllers and webhooks do with the objects of a restore or a move. */
 
-import { decodeSnapshot, type StoreBackend } from "@engenho/sdk";
+import { decodeSnapshot, type ResourceRef, type StoreBackend } from "@engenho/sdk";
 import { asMovePlan } from "@engenho/sdk/internal";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { editedAt, startEditingWebhook } from "./editing-webhook.ts";
@@ -449,9 +449,11 @@ describe.skipIf(plane === undefined)("with controllers", () => {
       }
 
       /** Why the store's resources may not move, by their names. */
-      async function refusals(): Promise<Record<string, string>> {
+      async function refusals(
+        staying: readonly ResourceRef[] = [],
+      ): Promise<Record<string, string>> {
         const removing = decodeSnapshot(await store.snapshot()).map(({ ref }) => ref);
-        const kept = (await store.wouldKeep?.(asMovePlan({ removing, staying: [] }))) ?? [];
+        const kept = (await store.wouldKeep?.(asMovePlan({ removing, staying }))) ?? [];
         return Object.fromEntries(kept.map(({ ref, reason }) => [ref.name, reason]));
       }
 
@@ -507,8 +509,13 @@ describe.skipIf(plane === undefined)("with controllers", () => {
       );
       const path = `/api/v1/namespaces/${namespace}/persistentvolumeclaims`;
       const firstClaim = async () => Object(await request("GET", path)).items[0]?.metadata.name;
-      await bind(await vi.waitUntil(firstClaim, 60_000));
+      const name = await vi.waitUntil(firstClaim, 60_000);
+      await bind(name);
       expect(await refusals()).toEqual({});
+
+      // Unless the volume is itself a resource of the store, which would go with its disk.
+      const stored = { kind: "PersistentVolume", name: `${namespace}-${name}` };
+      expect(await refusals([stored])).toEqual({ web: refusalFor(user, name) });
     });
 
     test.for(users)("of any other claim stops the move of its Pod by %s", async (user) => {
