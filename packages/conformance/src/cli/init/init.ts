@@ -1,7 +1,7 @@
 /** `conformance init`: creates a plugin package for a new backend. */
 
 import { basename, resolve } from "node:path";
-import { UsageError, shellQuote } from "@engenho/sdk/internal";
+import { installedCommand, UsageError, shellQuote, usesPnpm } from "@engenho/sdk/internal";
 import { align } from "../align.ts";
 import { readOptions } from "../read-options.ts";
 import type { Subcommand } from "../subcommand.ts";
@@ -84,26 +84,30 @@ function nextSteps({ name, scheme, start, kit }: Project, directory: string): st
     ["conformance.ts", "names the address that the suite tests"],
   ];
   const address = `${scheme}:${start.server ?? "demo"}`;
+  // The package is a project of its own, which Yarn would refuse to install inside another.
+  const manager = usesPnpm ? "pnpm" : "npm";
   const commands = [
     ...kit.preparation,
     ...(resolve(directory) === process.cwd() ? [] : [`cd ${shellQuote(directory)}`]),
-    "npm install",
+    `${manager} install`,
     ...(start.server === undefined ? [] : [`export TEST_ADDRESS=${address}`]),
-    "npm run conformance -- --quick",
+    `${manager} run conformance -- --quick`,
   ];
   const backend = shellQuote(`${scheme}=${resolve(directory, "src/index.ts")}`);
   return [
     `Created ${name}.`,
     "",
     ...align(files).map((line) => `  ${line}`),
+    ...pnpmAdvice(resolve(directory), kit),
     "",
     "Next:",
     ...commands.map((line) => `  ${line}`),
-    ...pnpmAdvice(resolve(directory), kit),
     "",
-    "Commit everything, with package-lock.json: the CI workflow installs from it.",
+    usesPnpm
+      ? "The CI workflow installs with npm ci: change that step to pnpm. Then commit everything."
+      : "Commit everything, with package-lock.json: the CI workflow installs from it.",
     "",
     "To use it with kubectl, run this in a project that has the engenho command:",
-    `  npx engenho serve ${address} --backend ${backend}`,
+    `  ${installedCommand("engenho")} serve ${address} --backend ${backend}`,
   ];
 }

@@ -2,7 +2,7 @@
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { UsageError, shellQuote } from "@engenho/sdk/internal";
+import { installedCommand, UsageError, shellQuote } from "@engenho/sdk/internal";
 import { makeDirectory } from "../../stores/make-directory.ts";
 import { CannotRunError } from "../../subject/cannot-run-error.ts";
 import { errorLine } from "../../subject/error-line.ts";
@@ -58,8 +58,8 @@ export async function scaffoldProgram(directory: string, name: string): Promise<
     ...(language.build === undefined
       ? []
       : [`  (cd ${shellQuote(directory)} && ${language.build})`]),
-    `  npx conformance --exec ${shellQuote(program)}`,
-    `  npx engenho serve mine:./data --backend mine=${program}`,
+    `  ${installedCommand("conformance")} --exec ${shellQuote(program)}`,
+    `  ${installedCommand("engenho")} serve mine:./data --backend mine=${program}`,
     "",
     "In CI, install Node and the suite, run this as an ordinary user, and keep the folder reports:",
     `  exec node_modules/.bin/conformance --exec ${shellQuote(program)} --no-full --report reports`,
