@@ -98,6 +98,11 @@ test.skipIf(!realKubectl)("a backend in one file answers kubectl", async () => {
   expect(existsSync(server.kubeconfig)).toBe(false);
 });
 
+test("--help names the folder of the manual", async () => {
+  const manual = /^ +(\S+\/docs)$/m.exec(await shell("npx conformance --help"))?.[1] ?? "";
+  expect(readFileSync(join(manual, "hooks.md"), "utf8")).toContain("`destroy(address)`");
+});
+
 test("conformance init writes a package that installs without the git URL", async () => {
   const made = join(place, "made");
   await shell(`npx conformance init ${made}`);

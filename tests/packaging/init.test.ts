@@ -70,6 +70,12 @@ test("depends on the two packages that it needs, and has their tarballs", () => 
   expect(readFileSync(join(checkout, "package-lock.json"), "utf8")).not.toContain("file:..");
 });
 
+test("has the manual, where its README says", () => {
+  const readme = readFileSync(join(checkout, "README.md"), "utf8");
+  const manual = /The manual is in `(.+)`/.exec(readme)?.[1] ?? "";
+  expect(readdirSync(join(checkout, manual))).toContain("hooks.md");
+});
+
 test("is built by npm install", () => {
   expect(existsSync(join(made, "dist/index.d.ts"))).toBe(true);
   expect(readFileSync(join(made, "dist/open.js"), "utf8")).toContain('from "./driver.js"');

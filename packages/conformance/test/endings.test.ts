@@ -152,7 +152,7 @@ const endings: Record<string, Ending> = {
     ...broken,
     does: "killed",
     args: "--workers 2",
-    reason: "killed by SIGKILL",
+    reason: "SIGKILL during the run; a likely cause is lack of memory: run again with --workers 1",
   },
   SIGHUP: stopped("SIGHUP", 129),
   SIGINT: stopped("SIGINT", 130),

@@ -30,7 +30,7 @@ import { commandAsRun } from "./command-as-run.ts";
 import { editDistance } from "./edit-distance.ts";
 import { readLastFailures, recordFailures } from "./last-failures.ts";
 import { noteTarget, removeKept } from "./leftovers.ts";
-import { type Arguments, workerCount } from "./parse-arguments.ts";
+import type { Arguments } from "./parse-arguments.ts";
 import { createProgress, type Progress, type Replay } from "./progress.ts";
 import { prepareReportDirectory } from "./report-directory.ts";
 import type { RunOutput } from "./run-output.ts";
@@ -42,6 +42,7 @@ import {
   noticeLines,
   type Target,
 } from "./targets.ts";
+import { workerCount } from "./worker-count.ts";
 import type { Terminal } from "./terminal.ts";
 
 /** A run whose subjects have been loaded. */
