@@ -100,6 +100,8 @@ async function useCopy(world: World, { choice, second, ...first }: Episode) {
 
 /** A second host has copies of all parts, and its directories have the same addresses. */
 async function drill(world: World, { choice, second }: Episode) {
+  // Copies would include the leftover of a refused write, and be refused like their originals.
+  await world.settle(world.current);
   const { homes } = world.current;
   const addresses = homes.map((one) => (one.includes("dir") ? one : `${one}drill`));
   const copies = addresses.map((one) => onHost(one, "second"));
