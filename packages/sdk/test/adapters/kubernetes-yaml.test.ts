@@ -59,15 +59,16 @@ const reasons: readonly string[] = [
  */
 const refusedLines: readonly RegExp[] = [
   /^%/, // To Kubernetes, a directive ends the document.
-  /[!&]\S* +[:!]|&[\w-]+[,\]}:?]/, // An anchor or a tag without its node.
-  /\d{19}/, // A key of 64 bits, in a value that a repeated key replaces.
+  /[!&]\S* +[:!*,\]}]|&[\w-]+[,\]}:?]/, // An anchor or a tag without its node.
 ];
 
-/**
- * Inputs that we accept and Kubernetes rejects: `...` before any document, and `!!float` on a
- * 64-bit integer.
- */
-const takenHere = /^\s*\.\.\.|!!float \d{19}/;
+/** Inputs that we accept and Kubernetes rejects. Refusing them now would break stored manifests. */
+const takenHere: readonly RegExp[] = [
+  /^\s*\.\.\./, // `...` before any document.
+  /!!float \d{19}/,
+  /!\S*%[89a-fA-F]/, // A tag with an escaped byte that is not UTF-8.
+  /([!&]).*\n(?:\s|#.*)*(?:[!&]\S* +)?\1/, // A node's second tag or anchor, on a later line.
+];
 
 function isKnownRefusal(refusal: string, yaml: string): boolean {
   const line = yaml.split(/\r\n|[\n\r\x85]/)[Number(/^line (\d+)/.exec(refusal)?.[1]) - 1] ?? "";
@@ -128,8 +129,10 @@ function faultsOf(compared: readonly Row[]): readonly Row[] {
     const { json, refusal = "" } = attempt(bodyOf(row));
     const isRight =
       json === row.json ||
+      // A repeated key hides the errors in the value that it replaces, but not from kubectl.
+      (json === undefined && row.strictError !== undefined) ||
       (json === undefined && isKnownRefusal(refusal, row.yaml ?? "")) ||
-      (row.json === undefined && takenHere.test(row.yaml ?? ""));
+      (row.json === undefined && takenHere.some((known) => known.test(row.yaml ?? "")));
     return isRight ? [] : [{ ...row, read: json, refusal }];
   });
 }

@@ -13,6 +13,8 @@ import (
 type row struct {
 	JSON  string `json:"json,omitempty"`
 	Error string `json:"error,omitempty"`
+	// What kubectl's strict validation says of a text that is otherwise accepted.
+	StrictError string `json:"strictError,omitempty"`
 }
 
 func main() {
@@ -31,6 +33,9 @@ func main() {
 			rows[i].Error = err.Error()
 		} else {
 			rows[i].JSON = string(read)
+			if _, err := yaml.YAMLToJSONStrict([]byte(text)); err != nil {
+				rows[i].StrictError = err.Error()
+			}
 		}
 	}
 	if err := json.NewEncoder(os.Stdout).Encode(rows); err != nil {

@@ -25,12 +25,13 @@ export function withGo(environment: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
 }
 
 /**
- * The path of the program in the cache. It contains a hash of the pins, so a cached build is never
- * stale.
+ * The path of the program in the cache. It contains a hash of the pins and of our own source, so a
+ * cached build is never stale.
  */
 export function cachedGoProgram(name: string, go: GoBuild, environment: NodeJS.ProcessEnv): string {
   const hash = createHash("sha256");
-  for (const file of ["go.mod", "go.sum"]) {
+  const ownSource = go.package === "." ? ["main.go"] : [];
+  for (const file of ["go.mod", "go.sum", ...ownSource]) {
     hash.update(readFileSync(new URL(file, go.directory)));
   }
   hash.update(go.linkerFlags ?? "");

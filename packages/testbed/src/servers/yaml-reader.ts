@@ -3,8 +3,8 @@
 import type { ServerKind } from "./server-kind.ts";
 
 /**
- * Reads a JSON list of YAML documents from standard input, and prints a list of `{ json }` or
- * `{ error }`.
+ * Reads a JSON list of YAML documents from standard input, and prints a list of
+ * `{ json, strictError? }` or `{ error }`.
  */
 export const kubernetesYaml: ServerKind = {
   name: "yaml-reader",
