@@ -14,7 +14,7 @@ export interface BenchCase {
    * separate process.
    */
   readonly measures: "rate" | "seconds" | "memory";
-  /** The unit of a rate, such as `applies/s`. */
+  /** The unit of a rate or of a `figure`, such as `applies/s`. */
   readonly unit?: string;
   /** The number of operations in one run. */
   readonly operations: Readonly<Record<Size, number>>;

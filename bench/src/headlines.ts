@@ -28,6 +28,13 @@ const onLoopback = writers.map((name) => `${name}, on loopback`);
 
 export const topics: readonly Topic[] = [
   {
+    subject: "The suite",
+    suite: "conformance",
+    rows: [
+      row("CPU time for each store call", "abstract-level's suite", "CPU time for each store call"),
+    ],
+  },
+  {
     subject: "Simulated API",
     suite: "face",
     rows: [
