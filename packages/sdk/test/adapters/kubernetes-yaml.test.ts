@@ -59,16 +59,20 @@ const reasons: readonly string[] = [
  */
 const refusedLines: readonly RegExp[] = [
   /^%/, // To Kubernetes, a directive ends the document.
-  /[!&]\S* +[:!*,\]}]|&[\w-]+[,\]}:?]/, // An anchor or a tag without its node.
+  /[!&]\S* +[:!]|&[\w-]+[,\]}:?]/, // An anchor or a tag without its node.
 ];
 
 /** Inputs that we accept and Kubernetes rejects. Refusing them now would break stored manifests. */
 const takenHere: readonly RegExp[] = [
-  /^\s*\.\.\./, // `...` before any document.
-  /!!float \d{19}/,
-  /!\S*%[89a-fA-F]/, // A tag with an escaped byte that is not UTF-8.
+  /^(?:[\s\x85]|#.*)*\.\.\./, // `...` before any document.
+  /!!float [\d_]{19}/,
+  /!.*%[89a-fA-F]/, // A tag with an escaped byte that is not UTF-8.
+  /^%TAG .*\S#/m,
   /([!&]).*\n(?:\s|#.*)*(?:[!&]\S* +)?\1/, // A node's second tag or anchor, on a later line.
 ];
+
+/** Kubernetes reads `0b-10` as -2. It stays a string here, because a stored name may be like it. */
+const signAfterPrefix = /0_*b_*[-+]_*[01]/;
 
 function isKnownRefusal(refusal: string, yaml: string): boolean {
   const line = yaml.split(/\r\n|[\n\r\x85]/)[Number(/^line (\d+)/.exec(refusal)?.[1]) - 1] ?? "";
@@ -129,7 +133,8 @@ function faultsOf(compared: readonly Row[]): readonly Row[] {
     const { json, refusal = "" } = attempt(bodyOf(row));
     const isRight =
       json === row.json ||
-      // A repeated key hides the errors in the value that it replaces, but not from kubectl.
+      signAfterPrefix.test(row.yaml ?? "") ||
+      // Kubernetes overlooks errors in a value that a repeated key replaces, or after the document.
       (json === undefined && row.strictError !== undefined) ||
       (json === undefined && isKnownRefusal(refusal, row.yaml ?? "")) ||
       (row.json === undefined && takenHere.some((known) => known.test(row.yaml ?? "")));

@@ -4,17 +4,35 @@ package main
 import (
 	"encoding/json"
 	"fmt"
+	"io"
 	"os"
 	"runtime/debug"
+	"strings"
 
+	goyaml "go.yaml.in/yaml/v2"
 	"sigs.k8s.io/yaml"
 )
 
 type row struct {
 	JSON  string `json:"json,omitempty"`
 	Error string `json:"error,omitempty"`
-	// What kubectl's strict validation says of a text that is otherwise accepted.
+	// What the reader has overlooked in a text that it accepts.
 	StrictError string `json:"strictError,omitempty"`
+}
+
+// Finds repeated keys, as kubectl's strict validation does, and errors behind the first node,
+// where the reader stops.
+func readStrictly(text string) error {
+	decoder := goyaml.NewDecoder(strings.NewReader(text))
+	decoder.SetStrict(true)
+	for {
+		var document any
+		if err := decoder.Decode(&document); err == io.EOF {
+			return nil
+		} else if err != nil {
+			return err
+		}
+	}
 }
 
 func main() {
@@ -33,7 +51,7 @@ func main() {
 			rows[i].Error = err.Error()
 		} else {
 			rows[i].JSON = string(read)
-			if _, err := yaml.YAMLToJSONStrict([]byte(text)); err != nil {
+			if err := readStrictly(text); err != nil {
 				rows[i].StrictError = err.Error()
 			}
 		}

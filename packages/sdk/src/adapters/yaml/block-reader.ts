@@ -7,10 +7,15 @@ import { MappingBuilder } from "./mapping-builder.ts";
 import type { NodeBuilder } from "./node-builder.ts";
 import type { Node } from "./scalars.ts";
 
+/** Each is read by a further call. Valid YAML has at most two for each level of nesting. */
+const maxPropertyLines = 1_000;
+
 export class BlockReader {
   readonly #cursor: Cursor;
   readonly #nodes: NodeBuilder;
   readonly #flow: FlowReader;
+  /** The lines that end in an anchor or a tag whose node is still being read. */
+  #propertyLines = 0;
 
   constructor(nodes: NodeBuilder) {
     this.#cursor = nodes.cursor;
@@ -44,7 +49,11 @@ export class BlockReader {
     const properties = nodes.readProperties();
     // An anchor or tag at the end of a line applies to the whole node on the following lines.
     if (properties !== undefined && (cursor.skip() === -1 || cursor.lineStart !== line)) {
-      return nodes.withProperties(properties, this.readNode(indent, inMapping));
+      if (++this.#propertyLines > maxPropertyLines)
+        cursor.fail("a node must have at most one anchor and one tag", start);
+      const below = this.readNode(indent, inMapping);
+      this.#propertyLines--;
+      return nodes.withProperties(properties, below);
     }
     const node = nodes.withProperties(properties, this.#flow.readContent(indent));
     return mayBegin && this.#isKey(start, line) ? this.#readMapping(column, start, node) : node;

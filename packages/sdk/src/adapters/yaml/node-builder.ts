@@ -62,9 +62,11 @@ export class NodeBuilder {
       else if (cursor.character === "!" && tag === undefined) tag = this.tags.take(cursor);
       else break;
       while (isBlank(cursor.character)) cursor.at++;
+      if (cursor.text[cursor.at] === "*") cursor.fail("an alias must not have an anchor or a tag");
+      // Within brackets, the next line cannot begin another node.
+      if (cursor.isInFlow) cursor.skip();
     }
     if (cursor.at === start) return undefined;
-    if (cursor.character === "*") cursor.fail("an alias must not have an anchor or a tag");
     cursor.mayBegin = false;
     return { start, anchor, tag };
   }
