@@ -6,7 +6,7 @@ import { join, resolve } from "node:path";
 import { BackendError, type BackendPlugin, createInMemoryBackend } from "@engenho/sdk";
 import { expect, test } from "vitest";
 import { remoteSubject } from "../mutants/subjects/remote/subject.ts";
-import { pluginSubject, requirements } from "../src/index.ts";
+import { pluginSubject, requirements, type Subject } from "../src/index.ts";
 import { runAll } from "./support/fake-backend.ts";
 
 const pathOf = (address: string): string => address.slice("file:".length);
@@ -40,7 +40,12 @@ function pluginWith(remove: (path: string) => void, isDurable: boolean) {
   return { plugin, callsAfterDestroy };
 }
 
+async function check(subject: Subject) {
+  return (await runAll(requirements, subject, { ids: ["CORE-029"] })).requirements[0];
+}
+
 const removeBoth = (path: string) => ["", "-wal"].forEach((end) => rmSync(path + end));
+const removeSoon = (path: string) => void setTimeout(removeBoth, 50, path);
 const left = (file: RegExp) => [
   expect.stringMatching(new RegExp(`^\`testing.destroy\` has left ${file.source} beside`)),
 ];
@@ -50,11 +55,29 @@ test.each([
   ["removes nothing, without durability", () => {}, false, left(/store\.\S+/)],
   ["forgets a side file", (path: string) => rmSync(path), true, left(/store\.\S+-wal/)],
   ["removes everything", removeBoth, true, undefined],
+  ["removes everything a moment later", removeSoon, true, undefined],
 ])("the warning about a `destroy` that %s", async (_, remove, isDurable, warnings) => {
   using folder = mkdtempDisposableSync(join(tmpdir(), "destroy-"));
   const { plugin, callsAfterDestroy } = pluginWith(remove, isDurable);
-  const subject = await pluginSubject(plugin, `file:${folder.path}/store`);
-  const [result] = (await runAll(requirements, subject, { ids: ["CORE-029"] })).requirements;
+  const result = await check(await pluginSubject(plugin, `file:${folder.path}/store`));
   expect([result?.status, result?.warnings]).toEqual(["passed", warnings]);
   expect(callsAfterDestroy).toEqual([]);
+});
+
+test("a `destroy` that throws is reported as that, and is not called again", async () => {
+  using folder = mkdtempDisposableSync(join(tmpdir(), "destroy-"));
+  const { plugin, callsAfterDestroy } = pluginWith(() => {
+    throw new Error("refused");
+  }, true);
+  const result = await check(await pluginSubject(plugin, `file:${folder.path}/store`));
+  expect([result?.message, result?.warnings]).toEqual(["cleanup() failed: refused", undefined]);
+  expect(callsAfterDestroy).toEqual([]);
+});
+
+test("`destroy` is not blamed if the subject has its own `cleanup`", async () => {
+  using folder = mkdtempDisposableSync(join(tmpdir(), "destroy-"));
+  const { plugin } = pluginWith(removeBoth, true);
+  const hooks = { cleanup: async () => {} };
+  const result = await check(await pluginSubject(plugin, `file:${folder.path}/store`, hooks));
+  expect([result?.status, result?.warnings]).toEqual(["passed", undefined]);
 });

@@ -132,6 +132,7 @@ export async function runAttempt(
   const [message] = await stores.remove();
   if (message !== undefined && problems.length === 0)
     problems.push({ failureKind: "error", origin: "error", message });
+  if (problems.length === 0) runInScope(scope, () => scope.afterRemoval?.());
   return {
     problems,
     consequences,

@@ -12,6 +12,8 @@ export interface PluginAccess {
   scratchOf(context: StoreContext): Promise<Scratch>;
   /** Parses an address, and opens nothing. */
   locate(address: string, base: string): Promise<StoreLocation>;
+  /** The hook that calls `testing.destroy`. An older copy of the suite does not set it. */
+  readonly cleanup?: Subject["cleanup"];
 }
 
 /** A registered symbol, because a subject may import another copy of the suite. */

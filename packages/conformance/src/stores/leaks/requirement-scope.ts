@@ -39,6 +39,8 @@ export interface RequirementScope {
   history?: CallHistory;
   /** Takes a failure that the check is about to shrink, so that a later timeout cannot hide it. */
   keepFailure?: (error: unknown) => void;
+  /** Called once the stores of a check without problems have been removed. It may warn. */
+  afterRemoval?: () => void;
   /** The requirements that the user skips, or lists as known failures. */
   waived?: readonly string[] | undefined;
   /** Whether the run is a smoke run at its own size. */
