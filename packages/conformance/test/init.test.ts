@@ -76,6 +76,7 @@ describe("conformance init", () => {
     await runHere(["init", directory]);
     expect(filesIn(directory)).not.toContain("pnpm-workspace.yaml");
     const advice = pnpmAdvice(directory, kitSource(directory)).join("\n");
+    expect(advice).toContain('  - "packages/mine"');
     expect(advice).toContain('"@engenho/sdk": "file:packages/mine/vendor/engenho-sdk-');
   });
 

@@ -84,8 +84,10 @@ function nextSteps({ name, scheme, start, kit }: Project, directory: string): st
     ["conformance.ts", "names the address that the suite tests"],
   ];
   const address = `${scheme}:${start.server ?? "demo"}`;
-  // The package is a project of its own, which Yarn would refuse to install inside another.
-  const manager = usesPnpm ? "pnpm" : "npm";
+  const workspaceSteps = pnpmAdvice(resolve(directory), kit);
+  // npm installs the package anywhere. Inside another project Yarn refuses to, and in a workspace
+  // pnpm needs those steps first.
+  const manager = usesPnpm && workspaceSteps.length === 0 ? "pnpm" : "npm";
   const commands = [
     ...kit.preparation,
     ...(resolve(directory) === process.cwd() ? [] : [`cd ${shellQuote(directory)}`]),
@@ -98,16 +100,16 @@ function nextSteps({ name, scheme, start, kit }: Project, directory: string): st
     `Created ${name}.`,
     "",
     ...align(files).map((line) => `  ${line}`),
-    ...pnpmAdvice(resolve(directory), kit),
     "",
     "Next:",
     ...commands.map((line) => `  ${line}`),
+    ...workspaceSteps,
     "",
-    usesPnpm
+    manager === "pnpm"
       ? "The CI workflow installs with npm ci: change that step to pnpm. Then commit everything."
       : "Commit everything, with package-lock.json: the CI workflow installs from it.",
     "",
-    "To use it with kubectl, run this in a project that has the engenho command:",
+    "To use it with kubectl, go back to a project that has the engenho command, and run:",
     `  ${installedCommand("engenho")} serve ${address} --backend ${backend}`,
   ];
 }

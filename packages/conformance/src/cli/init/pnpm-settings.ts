@@ -16,11 +16,12 @@ export function pnpmFiles(directory: string, kit: KitSource): (readonly [string,
 export function pnpmAdvice(directory: string, kit: KitSource): string[] {
   const workspace = workspaceAbove(directory);
   if (workspace === undefined) return [];
-  const prefix = `${relative(workspace, directory).replaceAll("\\", "/")}/`;
+  const path = relative(workspace, directory).replaceAll("\\", "/");
+  const member = ["packages: # unless a pattern matches already", `  - ${JSON.stringify(path)}`];
   return [
     "",
     `To install it with pnpm, first merge this into ${join(workspace, fileName)}:`,
-    ...settingLines(kit, prefix).map((line) => `  ${line}`),
+    ...[...member, ...settingLines(kit, `${path}/`)].map((line) => `  ${line}`),
   ];
 }
 

@@ -51,6 +51,9 @@ export async function scaffoldProgram(directory: string, name: string): Promise<
   }
   const path = join(directory, language.program);
   const program = shellQuote(path.includes("/") ? path : `./${path}`);
+  // Without a wrapper, the suite itself gets a job's signals. Plug'n'Play has no such file.
+  const inCi =
+    "pnp" in process.versions ? installedCommand("conformance") : "node_modules/.bin/conformance";
   return [
     `Created a driver program in ${directory}.`,
     "",
@@ -62,6 +65,6 @@ export async function scaffoldProgram(directory: string, name: string): Promise<
     `  ${installedCommand("engenho")} serve mine:./data --backend mine=${program}`,
     "",
     "In CI, install Node and the suite, run this as an ordinary user, and keep the folder reports:",
-    `  exec node_modules/.bin/conformance --exec ${shellQuote(program)} --no-full --report reports`,
+    `  exec ${inCi} --exec ${shellQuote(program)} --no-full --report reports`,
   ];
 }
