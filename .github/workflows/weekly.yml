@@ -9,23 +9,29 @@ permissions:
   contents: read
 
 jobs:
-  # The steps of `npm run soak`, side by side, because GitHub ends a job after six hours.
+  # The pieces of `npm run soak`, side by side, because GitHub ends a job after six hours.
   soak:
-    name: ${{ matrix.command }}
+    name: ${{ matrix.piece }}
     strategy:
       fail-fast: false
       matrix:
-        command:
-          - SOAK=true .ci/run --shard=1/6
-          - SOAK=true .ci/run --shard=2/6
-          - SOAK=true .ci/run --shard=3/6
-          - SOAK=true .ci/run --shard=4/6
-          - SOAK=true .ci/run --shard=5/6
-          - SOAK=true .ci/run --shard=6/6
-          - npm run mutants
-          - npm run libraries -- --seed "$SEED"
-          - npm run fuzz -- --seed "$SEED"
-          - npm run faults -- raft --minutes 10 --seed "$SEED"
+        piece:
+          - tests-1
+          - tests-2
+          - tests-3
+          - tests-4
+          - tests-5
+          - tests-6
+          - tests-7
+          - tests-8
+          - tests-9
+          - tests-10
+          - mutants-1
+          - mutants-2
+          - mutants-3
+          - libraries
+          - fuzz
+          - faults
     runs-on: ubuntu-latest
     timeout-minutes: 350
     # The tests need Debian's packages, and the privilege to mount filesystems and boot systemd.
@@ -37,11 +43,7 @@ jobs:
       - uses: ./.github/actions/testbed
       # Each run has a new seed. Its jobs share it, and keep it when they are repeated.
       - run: echo "SEED=$((GITHUB_RUN_ID % 2147483647))" | tee -a "$GITHUB_ENV" "$GITHUB_STEP_SUMMARY"
-      - run: npm run build
-      # The first job to finish saves the cache, so each must have every server.
-      - run: npm run testbed -- prepare
-      # As in `npm run soak`, only the tests have CI=true, which `--all` in .ci/run sets.
-      - run: CI=false ${{ matrix.command }}
+      - run: npm run soak -- ${{ matrix.piece }}
 
   coverage:
     runs-on: ubuntu-latest

@@ -249,6 +249,7 @@ const picture = program("pictures", "tools/picture/main.ts");
 const record = program("recording", "tools/release/record/main.ts");
 const fuzz = program("hostile inputs", "packages/sdk/test/hostile/cli/main.ts");
 const faults = program("faults", "packages/backend-raft/test/faults/cli/main.ts");
+const soak = program("soak", "tools/soak/main.ts");
 const engenho = program("engenho", "packages/cli/src/bin.ts");
 
 /** @type {Readonly<Record<string, (passedArguments: readonly string[]) => Stages>>} */
@@ -317,24 +318,7 @@ export const tasks = {
       },
     ],
   ],
-  // Everything at full size, one step after another. This takes hours.
-  soak: () => [
-    checks(),
-    [build],
-    [servers],
-    [
-      {
-        name: "tests at full size",
-        command: vitest(),
-        environment: { BUILT: "true", CI: "true", SOAK: "true" },
-        live: true,
-      },
-    ],
-    [mutants([])],
-    [libraries([])],
-    [fuzz([])],
-    [faults(["raft", "--minutes", "10"])],
-  ],
+  soak: (passedArguments) => [[build], [servers], [soak(passedArguments)]],
   spec: () => [[{ name: "lists of docs/specification.md", command: SPEC }]],
   testbed: (passedArguments) => [
     [{ name: "testbed", command: ["node", TESTBED, ...passedArguments], live: true }],

@@ -1,0 +1,77 @@
+/** The soak goes on after a failure, and continues where it was stopped. */
+
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { pieces as realPieces } from "../../tools/soak/pieces.ts";
+import { runSoak, type Soak } from "../../tools/soak/run-soak.ts";
+
+let directory: string;
+let printed: string[];
+
+beforeEach(() => {
+  directory = mkdtempSync(join(tmpdir(), "engenho-soak-"));
+  printed = [];
+  for (const method of ["log", "error"] as const)
+    vi.spyOn(console, method).mockImplementation((text: string) => void printed.push(text));
+});
+
+afterEach(() => {
+  vi.restoreAllMocks();
+  rmSync(directory, { recursive: true });
+});
+
+const read = (name: string) => readFileSync(join(directory, name), "utf8");
+
+/** Three pieces that note their runs. The second ends with `ending`. */
+function soak(ending: string, options: Partial<Soak> = {}) {
+  const noting = (name: string) => `cd '${directory}'; echo ${name} $SEED >> runs`;
+  const pieces = { a: noting("a"), b: `${noting("b")}; ${ending}`, c: noting("c") };
+  const stop = new AbortController().signal;
+  return runSoak({ pieces, names: [], directory, seed: "7", commit: "abc", stop, ...options });
+}
+
+test("a failure is reported at the end, and only it runs again, with the same seed", async () => {
+  expect(await soak("echo broken >&2; false")).toBe(1);
+  expect(printed.at(-1)).toMatch(/a +passed +abc.*\nb +FAILED +abc.*\nc +passed.*\n\nSeed 7\./);
+  expect(read("b.log")).toBe("broken\n");
+  expect(await soak("true", { seed: undefined })).toBe(0);
+  expect(read("runs")).toBe("a 7\nb 7\nc 7\nb 7\n");
+});
+
+test("a stop ends the piece with its children, and leaves it and the rest to do", async () => {
+  const stopping = new AbortController();
+  const stopped = soak("(touch started; sleep 600); true", { stop: stopping.signal });
+  await expect.poll(() => existsSync(join(directory, "started"))).toBe(true);
+  stopping.abort("SIGTERM");
+  expect(await stopped).toBe(1);
+  expect(printed.at(-1)).toMatch(/a +passed.*\nb +not run\nc +not run\n/);
+  expect(await soak("true")).toBe(0);
+  expect(read("runs")).toBe("a 7\nb 7\nb 7\nc 7\n");
+});
+
+test("a named piece runs again, although it has passed", async () => {
+  await soak("true");
+  writeFileSync(join(directory, "runs"), "");
+  expect(await soak("true", { names: ["c"], commit: "def" })).toBe(0);
+  expect(read("runs")).toBe("c 7\n");
+  expect(printed.at(-1)).toMatch(/b +passed +abc.*\nc +passed +def/);
+});
+
+test.each([
+  [{ names: ["d"] }, "Pieces: a, b, c."],
+  [{ seed: "8" }, "has the seed 7"],
+])("%j is refused, and changes nothing", async (options, message) => {
+  await soak("false");
+  const before = read("progress.json") + read("runs");
+  expect(await soak("true", options)).toBe(2);
+  expect(printed.at(-1)).toContain(message);
+  expect(read("progress.json") + read("runs")).toBe(before);
+});
+
+test("the weekly workflow has a job for each piece", () => {
+  const file = join(import.meta.dirname, "../../.github/workflows/weekly.yml");
+  const list = /piece:\n((?: +- \S+\n)+)/.exec(readFileSync(file, "utf8"))?.[1];
+  expect(list?.match(/\w\S*/g)).toEqual(Object.keys(realPieces));
+});

@@ -1,0 +1,113 @@
+/** Runs pieces one after another, and records each result, so that a stopped soak can continue. */
+
+import { spawn } from "node:child_process";
+import { randomInt } from "node:crypto";
+import { once } from "node:events";
+import { createWriteStream, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { align } from "../../packages/conformance/src/cli/align.ts";
+import type { Pieces } from "./pieces.ts";
+
+interface Result {
+  readonly hasPassed: boolean;
+  readonly commit: string;
+  readonly minutes: number;
+}
+
+interface Progress {
+  readonly seed: string;
+  readonly results: Record<string, Result>;
+}
+
+export interface Soak {
+  readonly pieces: Pieces;
+  /** The pieces to run, even if they have passed. Empty: all that have not. */
+  readonly names: readonly string[];
+  /** Holds the progress, and the output of each piece. */
+  readonly directory: string;
+  /** Default: that of the soak in the directory, or a random one. */
+  readonly seed: string | undefined;
+  readonly commit: string;
+  /** Its reason is the name of a signal, which the running piece gets. */
+  readonly stop: AbortSignal;
+}
+
+/** Returns the exit status: 0 if all pieces that were to run have passed, and 2 for a refusal. */
+export async function runSoak(soak: Soak): Promise<number> {
+  const { pieces, names, directory, seed, commit, stop } = soak;
+  const file = join(directory, "progress.json");
+  const progress: Progress = existsSync(file)
+    ? JSON.parse(readFileSync(file, "utf8"))
+    : { seed: seed ?? String(randomInt(2 ** 30)), results: {} };
+  const problem = refusal(soak, progress);
+  if (problem !== undefined) {
+    console.error(problem);
+    return 2;
+  }
+
+  const hasPassed = (name: string): boolean => progress.results[name]?.hasPassed === true;
+  const chosen = names.length > 0 ? names : Object.keys(pieces).filter((name) => !hasPassed(name));
+  const save = (): void => writeFileSync(file, `${JSON.stringify(progress, null, 2)}\n`);
+  mkdirSync(directory, { recursive: true });
+  // A piece that has to be repeated no longer counts, even if the soak is stopped before it.
+  for (const name of chosen.filter(hasPassed)) Reflect.deleteProperty(progress.results, name);
+  save();
+  for (const name of chosen) {
+    console.log(`▶ ${name}, with seed ${progress.seed}: ${pieces[name]}`);
+    const started = performance.now();
+    const status = await runPiece(soak, name, progress.seed);
+    if (stop.aborted) break;
+    const minutes = Math.round((performance.now() - started) / 60_000);
+    progress.results[name] = { hasPassed: status === 0, commit, minutes };
+    save();
+  }
+  console.log(summary(soak, progress).join("\n"));
+  return chosen.every(hasPassed) ? 0 : 1;
+}
+
+function refusal({ pieces, names, directory, seed }: Soak, progress: Progress): string | undefined {
+  const unknown = names.find((name) => !Object.hasOwn(pieces, name));
+  if (unknown !== undefined)
+    return `Unknown piece "${unknown}". Pieces: ${Object.keys(pieces).join(", ")}.`;
+  if (seed === undefined || seed === progress.seed) return undefined;
+  return `The soak in ${directory} has the seed ${progress.seed}. Unset SEED to continue it, or move that folder away.`;
+}
+
+async function runPiece(
+  { pieces, directory, stop }: Soak,
+  name: string,
+  seed: string,
+): Promise<unknown> {
+  const child = spawn("sh", ["-c", pieces[name] ?? ""], {
+    // CI=true would select other sizes. `.ci/run` sets it for the tests.
+    env: { ...process.env, SEED: seed, CI: undefined },
+    stdio: ["ignore", "pipe", "pipe"],
+    // A shell passes no signal on, so the whole group must get it.
+    detached: true,
+  });
+  const log = createWriteStream(join(directory, `${name}.log`));
+  for (const output of [child.stdout, child.stderr]) {
+    output.pipe(log, { end: false });
+    output.pipe(process.stdout);
+  }
+  const stopGroup = (): void => void process.kill(-Number(child.pid), stop.reason);
+  stop.addEventListener("abort", stopGroup);
+  const [status] = await once(child, "close");
+  stop.removeEventListener("abort", stopGroup);
+  await once(log.end(), "close");
+  return status;
+}
+
+function summary({ pieces, directory }: Soak, { seed, results }: Progress): string[] {
+  const rows = Object.keys(pieces).map((name) => {
+    const result = results[name];
+    if (result === undefined) return [name, "not run"];
+    return [name, result.hasPassed ? "passed" : "FAILED", result.commit, `${result.minutes} min`];
+  });
+  return [
+    "",
+    ...align(rows, [3]),
+    "",
+    `Seed ${seed}. The output of each piece is in ${directory}. Delete that folder to start a new soak.`,
+  ];
+}
