@@ -4,7 +4,7 @@ import { existsSync, mkdtempDisposableSync, rmSync, writeFileSync } from "node:f
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { BackendError, type BackendPlugin, createInMemoryBackend } from "@engenho/sdk";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { remoteSubject } from "../mutants/subjects/remote/subject.ts";
 import { pluginSubject, requirements, type Subject } from "../src/index.ts";
 import { runAll } from "./support/fake-backend.ts";
@@ -66,6 +66,9 @@ test.each([
 
 test("a `destroy` that throws is reported as that, and is not called again", async () => {
   using folder = mkdtempDisposableSync(join(tmpdir(), "destroy-"));
+  // The suite notes such a store for its next run.
+  vi.stubEnv("XDG_CACHE_HOME", folder.path);
+  onTestFinished(() => void vi.unstubAllEnvs());
   const { plugin, callsAfterDestroy } = pluginWith(() => {
     throw new Error("refused");
   }, true);
