@@ -59,7 +59,7 @@ const reasons: readonly string[] = [
  */
 const refusedLines: readonly RegExp[] = [
   /^%/, // To Kubernetes, a directive ends the document.
-  /[!&]\S* +[:!]|&[\w-]+[,\]}:?]/, // An anchor or a tag without its node.
+  /[!&]\S*[ \t]+[:!]|&[\w-]+[,\]}:?]/, // An anchor or a tag without its node.
 ];
 
 /** Inputs that we accept and Kubernetes rejects. Refusing them now would break stored manifests. */
@@ -137,7 +137,8 @@ function faultsOf(compared: readonly Row[]): readonly Row[] {
       // Kubernetes overlooks errors in a value that a repeated key replaces, or after the document.
       (json === undefined && row.strictError !== undefined) ||
       (json === undefined && isKnownRefusal(refusal, row.yaml ?? "")) ||
-      (row.json === undefined && takenHere.some((known) => known.test(row.yaml ?? "")));
+      ((row.error ?? row.strictError) !== undefined &&
+        takenHere.some((known) => known.test(row.yaml ?? "")));
     return isRight ? [] : [{ ...row, read: json, refusal }];
   });
 }
