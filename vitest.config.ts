@@ -247,8 +247,8 @@ function project(root: string, options: ProjectOptions = {}): TestProjectInlineC
       name: root,
       include: ["**/*.test.ts"],
       // No test measures its own duration. Thousands of fsyncs can take half a minute on a busy
-      // disk.
-      testTimeout: 120_000,
+      // disk. In the soak, a property may need two minutes of CPU time, and gets half a core.
+      testTimeout: isSoak ? hangsMs : 120_000,
       // Hooks do the same kind of work as their tests.
       hookTimeout: options.testTimeout ?? 120_000,
       // Polls usually wait for another process on a busy machine.
