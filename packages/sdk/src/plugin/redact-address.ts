@@ -148,18 +148,28 @@ function upToSeparator(text: string): readonly string[] {
   return secrets;
 }
 
-/** A client may quote a secret decoded, encoded again, or inside a JSON or JavaScript string. */
+/**
+ * A client may quote a secret decoded, encoded again, or inside a JSON or JavaScript string.
+ * Printing the fields of its error escapes that string once more.
+ */
 function spellingsOf(secret: string): readonly string[] {
   const plain = decodedOrSame(secret);
+  const quoted = [JSON.stringify(plain).slice(1, -1), ...asInspected(plain)];
   const spellings = [
     secret,
     encodeURIComponent(plain.toWellFormed()),
     new URLSearchParams({ "": plain }).toString().slice(1),
-    JSON.stringify(plain).slice(1, -1),
-    plain.replaceAll("\\", "\\\\"),
+    ...quoted,
+    ...quoted.flatMap(asInspected),
     plain,
   ];
   return [...new Set(spellings)];
+}
+
+/** Node's `inspect` escapes an apostrophe only if the string has every kind of quote. */
+function asInspected(text: string): readonly string[] {
+  const escaped = text.replaceAll("\\", "\\\\");
+  return [escaped, escaped.replaceAll("'", "\\'")];
 }
 
 function masked(split: Split | undefined): string | undefined {
