@@ -153,7 +153,6 @@ const refusals: readonly (readonly [name: string, source: string, reason: string
     `a: &a ${nest(100)}\nb: &b [*a]\nc: ${nest(28, "*b")}`,
     "line 3, column 32: more than 128",
   ],
-  ["a tag on each of many lines", "!a\n".repeat(50_000), "at most one anchor and one tag"],
   ["a bomb of aliases", bomb(20), "aliases expand to far more than the size of the body"],
   ["a bomb of merges", mergeBomb(), "aliases expand to far more than the size of the body"],
   [
@@ -203,8 +202,8 @@ describe("large input within the limits", () => {
     expect(() => readYaml(encode(nest(128)))).not.toThrow();
   });
 
-  test("2,000 mappings with an anchor on the line above", () => {
-    expect(readYaml(encode("- &a\n  b: 1\n".repeat(2_000)))).toHaveLength(2_000);
+  test.for(["!a", "&a"])("%s on each of 50,000 lines", (property) => {
+    expect(readYaml(encode(`${`${property}\n`.repeat(50_000)}x`))).toBe("x");
   });
 
   test("a megabyte in one scalar, 20,000 keys, 1,000 uses of an anchor", () => {

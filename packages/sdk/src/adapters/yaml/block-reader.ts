@@ -4,18 +4,13 @@ import type { ManifestValue } from "../manifest-value.ts";
 import type { Cursor } from "./cursor.ts";
 import { FlowReader } from "./flow-reader.ts";
 import { MappingBuilder } from "./mapping-builder.ts";
-import type { NodeBuilder } from "./node-builder.ts";
+import type { NodeBuilder, Properties } from "./node-builder.ts";
 import type { Node } from "./scalars.ts";
-
-/** Each is read by a further call. Valid YAML has at most two for each level of nesting. */
-const maxPropertyLines = 1_000;
 
 export class BlockReader {
   readonly #cursor: Cursor;
   readonly #nodes: NodeBuilder;
   readonly #flow: FlowReader;
-  /** The lines that end in an anchor or a tag whose node is still being read. */
-  #propertyLines = 0;
 
   constructor(nodes: NodeBuilder) {
     this.#cursor = nodes.cursor;
@@ -30,16 +25,26 @@ export class BlockReader {
    * @param inMapping Whether the parent is a mapping. A list may then start in the keys' column.
    */
   readNode(indent: number, inMapping: boolean): Node {
+    // Any number of lines may end in a tag, so a further call for each could overflow the stack.
+    const above: Properties[] = [];
+    let node: Node | undefined;
+    while (node === undefined) node = this.#readNodeOrProperties(indent, inMapping, above);
+    while (above.length > 0) node = this.#nodes.withProperties(above.pop(), node);
+    return node;
+  }
+
+  /** Returns undefined for a line that has only an anchor or a tag, and adds those to `above`. */
+  #readNodeOrProperties(indent: number, inMapping: boolean, above: Properties[]): Node | undefined {
     const cursor = this.#cursor;
     const column = cursor.skip();
-    if (column > indent) return this.#readIndentedNode(column, indent, inMapping);
+    if (column > indent) return this.#readIndentedNode(column, indent, above);
     if (column < indent) return "";
     if (inMapping && cursor.isIndicator("-")) return this.#readList(column, true);
     const isBlockScalar = cursor.character === "|" || cursor.character === ">";
     return isBlockScalar ? this.#flow.readContent(indent) : "";
   }
 
-  #readIndentedNode(column: number, indent: number, inMapping: boolean): Node {
+  #readIndentedNode(column: number, indent: number, above: Properties[]): Node | undefined {
     const cursor = this.#cursor;
     const nodes = this.#nodes;
     const { at: start, lineStart: line, mayBegin } = cursor;
@@ -49,11 +54,8 @@ export class BlockReader {
     const properties = nodes.readProperties();
     // An anchor or tag at the end of a line applies to the whole node on the following lines.
     if (properties !== undefined && (cursor.skip() === -1 || cursor.lineStart !== line)) {
-      if (++this.#propertyLines > maxPropertyLines)
-        cursor.fail("a node must have at most one anchor and one tag", start);
-      const below = this.readNode(indent, inMapping);
-      this.#propertyLines--;
-      return nodes.withProperties(properties, below);
+      above.push(properties);
+      return undefined;
     }
     const node = nodes.withProperties(properties, this.#flow.readContent(indent));
     return mayBegin && this.#isKey(start, line) ? this.#readMapping(column, start, node) : node;
