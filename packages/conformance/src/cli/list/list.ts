@@ -6,7 +6,7 @@ import { requirements } from "../../requirements/index.ts";
 import type { Requirement } from "../../requirements/requirement.ts";
 import { isProvisional } from "../../run/describe-requirement.ts";
 import { selectRequirements } from "../../run/select-requirements.ts";
-import { joinFilters, profileNamed, readOptions } from "../read-options.ts";
+import { joinFilters, profileNamed, readOptions, withoutScriptSeparator } from "../read-options.ts";
 import type { Subcommand } from "../subcommand.ts";
 import { listLines } from "./list-lines.ts";
 
@@ -26,7 +26,7 @@ export const list: Subcommand = {
   parameters: "",
   summary: "print the requirements",
   async run(args, terminal) {
-    const { values, positionals } = readOptions(args, options);
+    const { values, positionals } = readOptions(withoutScriptSeparator(args), options);
     if (values.help) {
       terminal.line(help);
       return 0;
