@@ -91,9 +91,8 @@ test.skipIf(!canRun)("it takes addresses, and names a plugin that drops a resour
   const databases = [`etcd://${new URL(cluster.endpoints[0] ?? "").host}/shop`, database.address];
   const schedulers = [`nomad://${new URL(scheduler.address).host}`, "kube:tests"];
   expect(await expectIdentical(databases)).toContain(`3  ${database.address} `);
-  // The next test has the pairs between the two groups, so only the soak repeats them here.
-  const isSoak = process.env["SOAK"] === "true";
-  const output = await expectIdentical(isSoak ? [...databases, ...schedulers] : schedulers);
+  // The next test has the pairs between the two groups.
+  const output = await expectIdentical(schedulers);
   expect(output).toMatch(/of at least 2\d resources each/);
   expect(output.match(/validates the contents/g)).toHaveLength(1);
 
