@@ -29,7 +29,9 @@ jobs:
           - mutants-1
           - mutants-2
           - mutants-3
-          - libraries
+          - libraries-1
+          - libraries-2
+          - libraries-3
           - fuzz
           - faults
     runs-on: ubuntu-latest

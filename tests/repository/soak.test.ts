@@ -4,6 +4,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "no
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { libraries } from "../../tools/libraries/libraries.ts";
 import { pieces as realPieces } from "../../tools/soak/pieces.ts";
 import { runSoak, type Soak } from "../../tools/soak/run-soak.ts";
 
@@ -68,6 +69,12 @@ test.each([
   expect(await soak("true", options)).toBe(2);
   expect(printed.at(-1)).toContain(message);
   expect(read("progress.json") + read("runs")).toBe(before);
+});
+
+test("each client library is in one piece", () => {
+  const commands = Object.values(realPieces).filter((command) => command.includes("libraries"));
+  const named = commands.flatMap((command) => command.split("--filter ")[1]?.split(","));
+  expect(named).toEqual(libraries.map(({ name }) => name));
 });
 
 test("the weekly workflow has a job for each piece", () => {

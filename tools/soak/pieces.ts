@@ -10,10 +10,14 @@ function shards(name: string, count: number, command: string): Pieces {
   );
 }
 
+const libraries = 'npm run libraries -- --seed "$SEED"';
+
 export const pieces: Pieces = {
   ...shards("tests", 10, "SOAK=true .ci/run"),
   ...shards("mutants", 3, "npm run mutants --"),
-  libraries: 'npm run libraries -- --seed "$SEED"',
+  "libraries-1": `${libraries} --filter better-sqlite3,classic-level,lmdb,ioredis,node-redis`,
+  "libraries-2": `${libraries} --filter pg,postgres-js,mysql2`,
+  "libraries-3": `${libraries} --filter minio`,
   fuzz: 'npm run fuzz -- --seed "$SEED"',
   faults: 'npm run faults -- raft --minutes 10 --seed "$SEED"',
 };
