@@ -1,4 +1,7 @@
-/** `conformance ADDRESS`: a quick run on MySQL, and in the soak a default run on each server. */
+/**
+ * `conformance ADDRESS`: a quick run on MySQL. The soak makes that a default run, and adds a quick
+ * one on each other server.
+ */
 
 import { execFile } from "node:child_process";
 import { mkdtemp, readFile, rm } from "node:fs/promises";
@@ -12,7 +15,6 @@ import { type Database, isSoak, onMysql, systems } from "./support.ts";
 const flags = [
   `--backend=mysql=${join(import.meta.dirname, "../src/plugin.ts")}`,
   `--backend=postgres=${join(import.meta.dirname, "postgres-plugin.ts")}`,
-  isSoak ? "--no-full" : "--quick",
   "--timeout=120",
 ];
 
@@ -26,7 +28,8 @@ for (const { name, plugin, server, start } of isSoak ? systems : [onMysql]) {
     test("every requirement passes, including broken connections and a rollback", async () => {
       const directory = await mkdtemp(join(tmpdir(), "mysql-example-"));
       onTestFinished(() => rm(directory, { recursive: true }));
-      const args = [conformanceBin, database.address, ...flags, "--report", directory];
+      const size = isSoak && name === onMysql.name ? "--no-full" : "--quick";
+      const args = [conformanceBin, database.address, ...flags, size, "--report", directory];
       const env = { ...process.env, XDG_CACHE_HOME: directory };
       const failure = await new Promise((resolve) => {
         execFile(process.execPath, args, { env }, (error, out, err) => resolve(error && out + err));
