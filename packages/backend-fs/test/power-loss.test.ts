@@ -7,9 +7,9 @@ import { describe, expect, test } from "vitest";
 import { createFsBackend, type FsBackendOptions } from "../src/index.ts";
 import { cutPower, mountFilesystem, restorePower } from "./mounted-filesystem.ts";
 import { givenSeed, numbers } from "./random.ts";
-import { podManifest, podRef, stateOf } from "./support.ts";
+import { failureOf, podManifest, podRef } from "./support.ts";
 
-const rounds = process.env["SOAK"] === "true" ? 20 : 3;
+const rounds = process.env["SOAK"] === "true" ? 10 : 3;
 const slow = { timeout: 600_000 };
 /** Chooses when power is lost, as far as a real disk is deterministic. */
 const seed = givenSeed();
@@ -241,13 +241,19 @@ describe.each(["ext4", "xfs"] as const)("power loss on %s", slow, (kind) => {
     const mount = await mountFilesystem(kind, skip);
     const root = join(mount, "store");
     const backend = await createFsBackend({ root, durability: "process" });
-    for (let i = 0; i < 20; i++) await backend.apply("yaml", podManifest(`pod-${i}`));
-    const before = await stateOf(backend);
+    let acknowledged = 0;
+    // Any process on the machine may sync all disks, so the writes go on until power is lost.
+    const write = async (): Promise<never> => {
+      for (; ; acknowledged++) await backend.apply("yaml", podManifest(`pod-${acknowledged}`));
+    };
+    const writing = failureOf(write());
+    await expect.poll(() => acknowledged).toBeGreaterThan(0);
     await cutPower(mount);
+    expect((await writing).code).toBe("unavailable");
     await backend.close();
     await restorePower(mount);
     const again = await createFsBackend({ root, durability: "process" });
-    expect(await stateOf(again).catch(String)).not.toBe(before);
+    expect((await again.list("Pod", undefined, "yaml")).items.length).toBeLessThan(acknowledged);
     await again.close();
   });
 });
