@@ -4,7 +4,7 @@
  */
 
 import { execFile, spawn } from "node:child_process";
-import { mkdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { promisify } from "node:util";
@@ -103,9 +103,17 @@ export async function cutPower(mount: string): Promise<void> {
   await run("xfs_io", ["-x", "-c", "shutdown", mount]);
 }
 
-/** Remounts it as after a reboot, which replays its journal. No file on it may be open. */
+/**
+ * Remounts it as after a reboot, which replays its journal. No file on it may be open.
+ *
+ * A mount namespace that another test has started meanwhile keeps the stopped filesystem alive, and
+ * mounting the same device would return it. So this mounts a copy of the disk.
+ */
 export async function restorePower(mount: string): Promise<void> {
-  const { stdout } = await run("findmnt", ["--noheadings", "--output", "SOURCE", mount]);
+  const { stdout } = await run("findmnt", ["--noheadings", "--output", "FSTYPE", mount]);
   await run("umount", [mount]);
-  await run("mount", [stdout.trim(), mount]);
+  const image = join(mount, "../image");
+  await run("cp", ["--sparse=always", image, `${image}.new`]);
+  renameSync(`${image}.new`, image);
+  await run("mount", ["-o", stdout.trim() === "xfs" ? "loop,nouuid" : "loop", image, mount]);
 }
