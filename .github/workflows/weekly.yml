@@ -26,6 +26,8 @@ jobs:
           - tests-8
           - tests-9
           - tests-10
+          - tests-11
+          - tests-12
           - mutants-1
           - mutants-2
           - mutants-3

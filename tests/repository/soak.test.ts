@@ -7,6 +7,8 @@ import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { libraries } from "../../tools/libraries/libraries.ts";
 import { pieces as realPieces } from "../../tools/soak/pieces.ts";
 import { runSoak, type Soak } from "../../tools/soak/run-soak.ts";
+import { shardOf } from "../../tools/tests/long-files-first.ts";
+import { longFiles } from "../../tools/tests/long-files.ts";
 
 let directory: string;
 let printed: string[];
@@ -75,6 +77,14 @@ test("each client library is in one piece", () => {
   const commands = Object.values(realPieces).filter((command) => command.includes("libraries"));
   const named = commands.flatMap((command) => command.split("--filter ")[1]?.split(","));
   expect(named).toEqual(libraries.map(({ name }) => name));
+});
+
+test("each long file exists, and the shards get equally many", () => {
+  const repository = join(import.meta.dirname, "../..");
+  expect(longFiles.filter((file) => !existsSync(join(repository, file)))).toEqual([]);
+  const count = Object.keys(realPieces).filter((name) => name.startsWith("tests-")).length;
+  const shards = Map.groupBy(longFiles, (file) => shardOf(file, count));
+  expect([...shards.values()].map(({ length }) => length)).toEqual(Array(count).fill(2));
 });
 
 test("the weekly workflow has a job for each piece", () => {

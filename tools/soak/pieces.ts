@@ -13,7 +13,7 @@ function shards(name: string, count: number, command: string): Pieces {
 const libraries = 'npm run libraries -- --seed "$SEED"';
 
 export const pieces: Pieces = {
-  ...shards("tests", 10, "SOAK=true .ci/run"),
+  ...shards("tests", 12, "SOAK=true .ci/run"),
   ...shards("mutants", 3, "npm run mutants --"),
   "libraries-1": `${libraries} --filter better-sqlite3,classic-level,lmdb,ioredis,node-redis`,
   "libraries-2": `${libraries} --filter pg,postgres-js,mysql2`,
