@@ -6,9 +6,9 @@ import { expect, test } from "vitest";
 import { costFamilies } from "./cost/cost-families.ts";
 import { type CostVerdict, slack } from "./cost/judge-cost.ts";
 import { runCost } from "./cost/run-cost.ts";
-import { isFull } from "./sizes.ts";
 
-const sizes = isFull ? [4_096, 8_192, 16_384, 65_536] : [3_000, 6_000];
+const isSoak = process.env["SOAK"] === "true";
+const sizes = isSoak ? [4_096, 8_192, 16_384, 65_536] : [3_000, 6_000];
 
 const readers = [...new Set(costFamilies.map(({ reader }) => reader))];
 
@@ -21,7 +21,7 @@ test.for(readers)("no family is slow: %s", { timeout: 1_800_000 }, async (reader
 });
 
 test("the measured cost is repeatable", { timeout: 1_800_000 }, async ({ signal }) => {
-  const size = isFull ? 65_536 : 6_000;
+  const size = isSoak ? 65_536 : 6_000;
   const measure = async () => runCost({ sizes: [size], reader: "hcl", signal });
   const [first, again] = [await measure(), await measure()];
   const steps = ({ family, stepsPerByte }: CostVerdict) => [family, stepsPerByte];

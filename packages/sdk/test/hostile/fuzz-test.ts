@@ -4,17 +4,17 @@ import { expect, test } from "vitest";
 import { families } from "./families/index.ts";
 import type { Family } from "./family.ts";
 import { runFamily, type Tally } from "./run-family.ts";
-import { fullInputs, inputsOf, isFull } from "./sizes.ts";
+import { inputsOf } from "./sizes.ts";
 
 const seed = Number(process.env["SEED"]);
 
 /**
  * Every input must be accepted correctly or rejected with a typed error. `look` makes further
- * assertions on the totals.
+ * assertions on the totals. `npm run fuzz` continues with the same inputs, so the soak adds none.
  */
 export function testFamily(family: Family, look: (tally: Tally) => void = () => {}): void {
   test(`hostile inputs: ${family.name}`, { timeout: 900_000 }, async () => {
-    const inputs = inputsOf(family, families, isFull ? fullInputs : 20_000);
+    const inputs = inputsOf(family, families, 20_000);
     const tally = await runFamily(family, { seed, from: 0, inputs });
     expect(tally.failure).toBeUndefined();
     // A family whose inputs are all rejected, or all accepted, tests very little.

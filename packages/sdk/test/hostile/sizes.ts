@@ -1,13 +1,8 @@
-/**
- * The number of fuzz inputs: the full count under `npm run soak`, and a few seconds' worth
- * otherwise.
- */
+/** The number of fuzz inputs. */
 
 import type { Family } from "./family.ts";
 
-export const isFull: boolean = process.env["SOAK"] === "true";
-
-/** The total number of inputs in a full run. */
+/** The total number of inputs of `npm run fuzz`. */
 export const fullInputs = 1_000_000;
 
 /** A family's share of a total number of inputs, in proportion to its weight. */
