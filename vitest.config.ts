@@ -175,6 +175,8 @@ const projects: readonly TestProjectInlineConfiguration[] = [
   project("tests/packaging", {
     globalSetup: `${import.meta.dirname}/tests/packaging/pack-packages.ts`,
     testTimeout: hangsMs,
+    // Half of a mutant's time on Bun or Deno is spent waiting.
+    maxConcurrency: 2,
   }),
 ];
 

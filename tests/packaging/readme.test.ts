@@ -41,7 +41,7 @@ afterAll(() => rm(place, { recursive: true, force: true }));
 // README's `npm test` is what runs this file.
 test("npm start installs, and both backends pass every requirement", { timeout }, async () => {
   const { code, output } = await shell(
-    isSoak ? "npm start -- --no-quick" : "npm start",
+    isSoak ? "npm start -- --no-quick --seed $SEED" : "npm start",
     "engenho-backends",
   );
   expect(code, output).toBe(0);

@@ -39,8 +39,8 @@ afterAll(async () => {
   for (const database of Object.values(databases)) await database?.close();
 });
 
-/** These tests run whole suites while other tests use the same cores. */
-const timeout = 600_000;
+// Only for a run that hangs. The suite has its own limits.
+const timeout = 1_800_000;
 
 const programs: Readonly<Record<string, string>> = {
   conformance: "node_modules/@engenho/conformance/dist/cli/bin.js",

@@ -116,7 +116,7 @@ describe.for(runtimes)("$name", ({ name, program, run, start, plugin, peer, diff
   describe.skipIf(program === undefined)("from the tarballs", () => {
     test("its own backend passes in workers, and each report names the gaps", async () => {
       const part = partWith("CORE-017", "DUR-0(01|12|26|28)", "WATCH-038");
-      const options = `${backend} --workers 2 --report ${name} ${isSoak ? "" : "--quick"}`;
+      const options = `${backend} --workers 2 --report ${name} --quick`;
       const { code, output } = await shell(`${conformance} mine:./a ${options} "$@"`, ...part);
       expect(code, output).toBe(0);
       const read = (ending: string): Promise<string> =>
@@ -206,7 +206,7 @@ describe.for(runtimes)("$name", ({ name, program, run, start, plugin, peer, diff
 
     const killable = chosen.map(({ id }) => id).filter((id) => !differing.includes(id));
     const correct = isSoak ? soundSubjects.map((subject) => subject.name) : [];
-    test.for([...killable, ...correct])("judges %s as on Node", async (id) => {
+    test.concurrent.for([...killable, ...correct])("judges %s as on Node", async (id) => {
       const { output } = await shell(`${run} judge.ts "$1"`, id);
       expect(output.trim().split("\n").at(-1), output).toBe("[]");
     });

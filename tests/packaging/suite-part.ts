@@ -1,10 +1,11 @@
 /**
  * Arguments that limit the suite to a few requirements, for tests that only check that an installed
- * command works. Another test runs the whole suite on the same backend. `npm run soak` does not
- * limit it.
+ * command works. The soak runs every requirement instead, at the size of `--quick`, because there
+ * are dozens of such runs.
  */
 
 const isSoak = process.env["SOAK"] === "true";
+const seed = `--seed=${process.env["SEED"]}`;
 
 /** Covers open, close, apply, samples, reopening and one crash. */
 const part = "CORE-(00[1-5]|04[0-2]|061|10[02])";
@@ -14,11 +15,11 @@ export const commandPart: readonly string[] = partWith();
 
 /** @param more Patterns of the ids for which a test exists. */
 export function partWith(...more: readonly string[]): readonly string[] {
-  return isSoak ? [] : ["--filter", `/${[part, ...more].join("|")}/`];
+  return isSoak ? ["--quick", seed] : ["--filter", `/${[part, ...more].join("|")}/`];
 }
 
-/** For the `conformance` command: every requirement, but only small stores. */
-export const quickMode: readonly string[] = isSoak ? [] : ["--lives=1"];
+/** For the `conformance` command: only small stores. In the soak, it leaves the size as it is. */
+export const quickMode: readonly string[] = isSoak ? ["--no-full", seed] : ["--lives=1"];
 
 /** For vitest. It includes the requirement that the manual adds. */
 export const vitestPart: readonly string[] = isSoak ? [] : ["--testNamePattern", `${part}|MINE-`];

@@ -1,6 +1,6 @@
 /**
- * The example programs conform. CI uses the suite's quick mode, and the soak its default size.
- * Python takes long to start for each store, so in CI only the Go program runs every requirement.
+ * The example programs conform. Python takes long to start for each store, so only the Go program
+ * runs every requirement in CI, and has the default size in the soak.
  */
 
 import { delimiter } from "node:path";
@@ -9,12 +9,15 @@ import { expect, test } from "vitest";
 import { runCommand } from "../run-command.ts";
 import { conformance, python, sharedExample, temporaryDirectory } from "./support.ts";
 
-const size = process.env["SOAK"] === "true" ? [] : ["--scenario-seconds", "1"];
+const isSoak = process.env["SOAK"] === "true";
+const minimal = ["--scenario-seconds", "1"];
+const ofGo = isSoak ? [] : minimal;
+const ofPython = isSoak ? ["--quick"] : [...minimal, ...suiteShare()];
 
 async function expectConformant(
   directory: string,
   command: string,
-  selection: readonly string[] = [],
+  size: readonly string[],
 ): Promise<void> {
   const { code, output } = await conformance(
     directory,
@@ -24,8 +27,8 @@ async function expectConformant(
     "1",
     "--timeout",
     "120",
+    `--seed=${process.env["SEED"]}`,
     ...size,
-    ...selection,
   );
   expect(code, output).toBe(0);
   expect(output).toMatch(/^Conformant( in what was selected)?: driver program /m);
@@ -36,7 +39,7 @@ test("the program of init --language python", async () => {
   expect(await conformance(directory, "init", "my store", "--language", "python")).toMatchObject({
     code: 0,
   });
-  await expectConformant(directory, `${python} -S "my store/driver.py"`, suiteShare());
+  await expectConformant(directory, `${python} -S "my store/driver.py"`, ofPython);
 });
 
 test("the program of init --language go", async () => {
@@ -54,8 +57,8 @@ test("the program of init --language go", async () => {
     environment,
   );
   expect(built.code, built.output).toBe(0);
-  await expectConformant(directory, "./driver");
+  await expectConformant(directory, "./driver", ofGo);
 });
 
 test("the shared program", () =>
-  expectConformant(temporaryDirectory(), `${python} -S ${sharedExample}`, suiteShare()));
+  expectConformant(temporaryDirectory(), `${python} -S ${sharedExample}`, ofPython));

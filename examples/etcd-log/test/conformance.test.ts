@@ -37,7 +37,8 @@ test.skipIf(server === undefined)(
     await using cluster = await startEtcd({ server: await findServer(etcd) });
     const size = process.env["SOAK"] === "true" ? "--no-full" : "--quick";
     const subject = join(directory, "conformance.ts");
-    await expectToRun([subject, size, "--timeout=120", "--report", directory], {
+    const seed = `--seed=${process.env["SEED"]}`;
+    await expectToRun([subject, size, seed, "--timeout=120", "--report", directory], {
       TEST_ADDRESS: `${cluster.endpoints[0]?.replace("http", "etcd-log")}/shop`,
       XDG_CACHE_HOME: directory,
     });

@@ -16,6 +16,7 @@ const flags = [
   `--backend=mysql=${join(import.meta.dirname, "../src/plugin.ts")}`,
   `--backend=postgres=${join(import.meta.dirname, "postgres-plugin.ts")}`,
   "--timeout=120",
+  `--seed=${process.env["SEED"]}`,
 ];
 
 for (const { name, plugin, server, start } of isSoak ? systems : [onMysql]) {

@@ -28,9 +28,10 @@ beforeEach(async () => {
 async function conformance(source: string, ...options: string[]) {
   const backend = `redis=${join(source, "plugin.ts")}`;
   const args = [conformanceBin, address, "--backend", backend, "--report", directory, "--no-full"];
+  args.push("--timeout=120", `--seed=${process.env["SEED"]}`);
   const env = { ...process.env, XDG_CACHE_HOME: directory };
   const status = await new Promise((resolve) => {
-    execFile(process.execPath, [...args, "--timeout", "120", ...options], { env }, (error) =>
+    execFile(process.execPath, [...args, ...options], { env }, (error) =>
       resolve(error?.code ?? 0),
     );
   });

@@ -18,7 +18,7 @@ const part = ["CORE-(00[1-5]|102|123)", "DUR-01[0-4]", "EXT-0(01|17)", ...onBrok
 const size =
   process.env["SOAK"] === "true"
     ? []
-    : ["--scenario-seconds=1", "--no-full", "--filter", `/^(${part.join("|")})$/`];
+    : ["--scenario-seconds=1", "--filter", `/^(${part.join("|")})$/`];
 
 // The command has its own timeout for a store that makes no progress.
 test.skipIf(running === undefined)(
@@ -28,7 +28,8 @@ test.skipIf(running === undefined)(
     const directory = await mkdtemp(join(tmpdir(), "s3-example-"));
     onTestFinished(() => rm(directory, { recursive: true }));
     const address = `${addressOf("shop")}&poll=250ms`;
-    const args = [conformanceBin, address, ...backendFlags, ...size, "--timeout=120"];
+    const args = [conformanceBin, address, ...backendFlags, ...size];
+    args.push("--no-full", "--timeout=120", `--seed=${process.env["SEED"]}`);
     const env = { ...environment, XDG_CACHE_HOME: directory };
     const { status, output } = await new Promise<{ status: unknown; output: string }>((resolve) => {
       execFile(process.execPath, [...args, "--report", directory], { env }, (error, out, err) =>

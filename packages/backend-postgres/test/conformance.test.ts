@@ -1,4 +1,4 @@
-/** The suite, directly and through PgBouncer: quick mode, or full size with `SOAK=true`. */
+/** The suite, directly and through PgBouncer, in quick mode. The soak runs the first in full. */
 
 import { plugin } from "@engenho/backend-postgres";
 import { pluginSubject, requirements } from "@engenho/conformance";
@@ -9,11 +9,7 @@ import { server, start } from "./support.ts";
 
 const isSoak = process.env["SOAK"] === "true";
 const pooler = await serverForTests(pgbouncer);
-const settings = {
-  seed: Number(process.env["SEED"]),
-  timeoutMs: 120_000,
-  quick: !isSoak,
-};
+const settings = { seed: Number(process.env["SEED"]), timeoutMs: 120_000, quick: true };
 
 /** What a pooler can affect: other handles, restores, broken connections and a restart. */
 const pooled = /^(CORE-(027|122)|CONC-(001|01[347])|SNAP-00.|EXT-0(0.|18|21))$/;
@@ -23,7 +19,11 @@ test.skipIf(server === undefined)("the server is a real PostgreSQL", () => {
 });
 
 if (server !== undefined)
-  conformance((await import("../conformance.ts")).default, { ...settings, strict: true });
+  conformance((await import("../conformance.ts")).default, {
+    ...settings,
+    strict: true,
+    full: isSoak,
+  });
 
 if (server !== undefined && pooler !== undefined) {
   const database = await start();

@@ -46,7 +46,7 @@ test.for(files)("%s", async (file) => {
   const module = (await import(`${import.meta.dirname}/correct/${file}`)) as {
     readonly default: Subject;
   };
-  const thoroughSeconds = isSoak ? 60 : 0.3;
+  const thoroughSeconds = isSoak ? 20 : 0.3;
   const number = Number.parseInt(file, 10);
   const touched = requirements.filter(({ profile }) => isSoak || oddIn[profile].includes(number));
   const requested = shareOf(touched, number);

@@ -8,8 +8,7 @@ import { runCommand, runHere } from "./support/run-command.ts";
 
 /** Opening, crashes, corruption, other handles' writes, gaps and batches. The soak runs all. */
 const part = "/^(CORE-(00[1-5]|04[0-2]|061|10[02])|DUR-01[0-4]|EXT-0(0.|17)|CONC-01[37])$/";
-const size =
-  process.env["SOAK"] === "true" ? [] : ["--no-full", "--scenario-seconds=1", "--filter", part];
+const size = process.env["SOAK"] === "true" ? [] : ["--scenario-seconds=1", "--filter", part];
 
 test("--from log is conformant", { timeout: 0 }, async () => {
   const directory = mkdtempSync(join(tmpdir(), "init-test-"));
@@ -22,6 +21,7 @@ test("--from log is conformant", { timeout: 0 }, async () => {
     symlinkSync(join(import.meta.dirname, "../..", name), join(scope, name), "junction");
 
   const subject = join(directory, "conformance.ts");
-  const { status, stdout, stderr } = await runCommand([subject, ...size, "--timeout=120"]);
+  const options = ["--no-full", "--timeout=120", `--seed=${process.env["SEED"]}`];
+  const { status, stdout, stderr } = await runCommand([subject, ...size, ...options]);
   expect(status, stdout + stderr).toBe(0);
 });

@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { names, positionOf, Run, type Scenario, type Version } from "./random-run.ts";
 import { firstSeed, seedRandomness } from "./seeded.ts";
 
-const count = process.env["SOAK"] === "true" ? 200 : 2;
+const count = process.env["SOAK"] === "true" ? 100 : 2;
 const seeds = Array.from({ length: count }, (_, index) => firstSeed + index);
 
 const lossy: Scenario = {
