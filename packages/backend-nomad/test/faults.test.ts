@@ -11,6 +11,7 @@ import { readTestJob, writeTestJob } from "../src/testing/test-jobs.ts";
 import { server } from "./support.ts";
 
 const maxHeapGrowth = 30e6;
+const patient = { timeout: 30_000 };
 const isSoak = process.env["SOAK"] === "true";
 
 const leaderCrash: Fault<{ readonly nomad: Nomad }> = {
@@ -22,15 +23,40 @@ const leaderCrash: Fault<{ readonly nomad: Nomad }> = {
   },
 };
 
+/**
+ * The clients pause, because Nomad picks the stopped jobs first and later removes them by name,
+ * even if one has been registered again in between.
+ */
 const garbageCollection: Fault<{ readonly nomad: Nomad }> = {
   name: "stopped jobs are garbage-collected",
-  async strike({ nomad, written }) {
+  async strike({ nomad, written, paused }) {
+    let removed = 0;
     for (let round = 0; round < 5; round++) {
       await written(10);
-      await nomad.request("POST", "system/gc");
+      await paused(async () => void (removed += await collectGarbage(nomad)));
     }
+    expect(removed).toBeGreaterThan(0);
   },
 };
+
+/** Returns how many of the store's jobs were removed. */
+async function collectGarbage(nomad: Nomad): Promise<number> {
+  const jobs = async () =>
+    (await nomad.request<{ ID: string }[]>("GET", "jobs")).map(({ ID }) => ID);
+  const before = await jobs();
+  // The collection runs in the background. It has ended when this job is gone.
+  const manifest = { format: "json", kind: "Job", name: "marker", value: "" } as const;
+  const { Job } = JSON.parse(writeTestJob(manifest));
+  const { EvalID } = await nomad.request<{ EvalID: string }>("POST", "jobs", {
+    Job: { ...Job, Stop: true },
+  });
+  await expect
+    .poll(() => nomad.request("GET", `evaluation/${EvalID}`), patient)
+    .toMatchObject({ Status: "complete" });
+  await nomad.request("PUT", "system/gc");
+  await expect.poll(jobs, patient).not.toContain("marker");
+  return before.length - (await jobs()).length;
+}
 
 test.skipIf(server === undefined)(
   "no acknowledged write is lost and no watch misses a change",
@@ -42,7 +68,7 @@ test.skipIf(server === undefined)(
     const open = (index: number) =>
       openWithPrefix({ address: nomad.agents[index]?.address ?? "" }, "", "linearizable");
     const { rounds, heapGrowth } = await runRounds(
-      isSoak ? [leaderCrash, garbageCollection] : [leaderCrash],
+      [leaderCrash, garbageCollection],
       {
         system: { nomad },
         healthy: () => nomad.start(),

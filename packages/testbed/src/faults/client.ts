@@ -3,6 +3,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { HistoryRecorder, OperationResult } from "@engenho/conformance";
 import type { ResourceRef, Revision, StoreBackend } from "@engenho/sdk";
+import type { Gate } from "./gate.ts";
 import type { Random } from "./random.ts";
 
 /** The longest pause between two calls. Pauses keep the history small enough to check. */
@@ -13,6 +14,7 @@ export interface ClientPlan {
   readonly id: number;
   readonly backend: StoreBackend;
   readonly random: Random;
+  readonly gate: Gate;
   readonly recorder: HistoryRecorder;
   readonly refs: readonly [ResourceRef, ...ResourceRef[]];
   /** Called with the result of each write. */
@@ -21,10 +23,10 @@ export interface ClientPlan {
 
 /** Makes one call after another until `isOver` returns true. */
 export async function runClient(plan: ClientPlan, isOver: () => boolean): Promise<void> {
-  const { random } = plan;
+  const { random, gate } = plan;
   const seen = new Map<ResourceRef, Revision>();
   for (let turn = 0; !isOver(); turn++) {
-    await call(plan, turn, seen);
+    await gate.pass(() => call(plan, turn, seen));
     await sleep(random.below(LONGEST_PAUSE_MS));
   }
 }

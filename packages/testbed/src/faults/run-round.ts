@@ -5,6 +5,7 @@ import { HistoryRecorder, type OperationResult, type SubjectManifest } from "@en
 import { formatReference, type ResourceRef, type StoreBackend } from "@engenho/sdk";
 import { runClient } from "./client.ts";
 import { checkRound, type RoundResult } from "./check-round.ts";
+import { Gate } from "./gate.ts";
 import { Random } from "./random.ts";
 import { clear, settled } from "./settle.ts";
 import { WatchObserver } from "./watch-observer.ts";
@@ -15,6 +16,8 @@ export interface Clients {
   readonly random: Random;
   /** Resolves when this many more writes have been acknowledged. */
   written(count: number): Promise<void>;
+  /** Runs `work` while the clients make no calls. The watches go on. */
+  paused(work: () => Promise<void>): Promise<void>;
 }
 
 /**
@@ -66,6 +69,8 @@ export async function runRound<System>(
   const concerns = (resource: string): boolean => resources.has(resource);
   for (const observer of observers) observer.begin({ concerns, recorder });
 
+  const gate = new Gate();
+  const paused = (work: () => Promise<void>): Promise<void> => gate.whileClosed(work);
   let acknowledged = 0;
   let isOver = false;
   const onWrite = ({ type }: OperationResult): void => {
@@ -77,6 +82,7 @@ export async function runRound<System>(
       id,
       backend,
       random: new Random(random.below(2 ** 31)),
+      gate,
       recorder,
       refs,
       onWrite,
@@ -104,7 +110,7 @@ export async function runRound<System>(
   try {
     await written(CALM_WRITES);
     observe("a watch resumed from the first watch before the fault", observers[0]);
-    const struck = fault.strike({ ...system, random, written });
+    const struck = fault.strike({ ...system, random, written, paused });
     observe("a watch started during the fault");
     const later = written(SOME_WRITES).then(() => {
       observe("a watch resumed from the first watch during the fault", observers[0]);

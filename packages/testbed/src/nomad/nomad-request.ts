@@ -5,7 +5,7 @@
  * the status is 200.
  */
 export type NomadRequest = <Result = unknown>(
-  method: "GET" | "POST" | "DELETE",
+  method: "GET" | "POST" | "PUT" | "DELETE",
   path: string,
   body?: unknown,
 ) => Promise<Result>;
