@@ -175,7 +175,6 @@ const namesByFolder: Readonly<Record<string, readonly string[]>> = {
     "ignored-variables",
     "inspect",
     "kubeadm",
-    "kubernetes-storage",
     "large-input",
     "mix/cascades",
     "mix/copies",

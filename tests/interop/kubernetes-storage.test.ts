@@ -4,7 +4,8 @@ import { execFile } from "node:child_process";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { createEtcdFace } from "@engenho/etcd-face";
+import { openStore } from "@engenho/cli";
+import { systemClock } from "@engenho/sdk";
 import {
   minio,
   mysql,
@@ -18,10 +19,14 @@ import {
   valkey,
 } from "@engenho/testbed";
 import { afterAll, describe, expect, test, vi } from "vitest";
-import { openStore } from "../src/stores/open-store.ts";
+import { startFace } from "../../packages/etcd-face/src/create-etcd-face.ts";
+import { defaultTuning } from "../../packages/etcd-face/src/storage/engine-options.ts";
+
+// The faces share this process, and Kubernetes' tests wait only 30 seconds for an event.
+vi.setConfig({ maxConcurrency: 5 });
 
 const program = await storageTestsForTests();
-const examples = join(import.meta.dirname, "../../../examples");
+const examples = join(import.meta.dirname, "../../examples");
 const directory = await mkdtemp(join(tmpdir(), "engenho-storage-tests-"));
 afterAll(() => rm(directory, { recursive: true, force: true }));
 
@@ -77,6 +82,12 @@ function runProgram(pattern: string, endpoint = ""): Promise<string> {
   });
 }
 
+/**
+ * A face disconnects its clients when a shared store has not answered for four seconds, and these
+ * clients never retry. Five faces in one process on a busy machine can take that long.
+ */
+const patient = { ...defaultTuning, clock: { ...systemClock, now: () => systemClock.now() / 20 } };
+
 interface Case {
   readonly name: string;
   readonly store: string;
@@ -84,9 +95,11 @@ interface Case {
 
 async function expectToPass({ name, store }: Case): Promise<void> {
   await using backend = await openStore(stores[store]?.(name) ?? "", { backends });
-  await using face = await createEtcdFace(backend);
+  const lines: string[] = [];
+  const log = (line: string): void => void lines.push(line);
+  await using face = await startFace(backend, { log }, patient);
   const output = await runProgram(`^TestStorage$/^${name}$`, face.url);
-  expect(output).toContain(`--- PASS: TestStorage/${name} `);
+  expect(output, lines.join("\n")).toContain(`--- PASS: TestStorage/${name} `);
   expect(output).toMatch(/^PASS$/m);
 }
 
