@@ -164,7 +164,8 @@ const projects: readonly TestProjectInlineConfiguration[] = [
   project("examples/redis"),
   project("examples/s3", { testTimeout: hangsMs }),
   project("examples/systemd-host"),
-  project("bench", { testTimeout: hangsMs }),
+  // In the soak, one suite starts dozens of servers, which takes three minutes of CPU time.
+  project("bench", { testTimeout: 1_800_000 }),
   project("tests/repository", { isolate: false }),
   project("tests/docs", { testTimeout: hangsMs }),
   // The rows of lost-connections.test.ts mostly wait.
