@@ -93,7 +93,7 @@ function stateOfDisks(): string {
   );
 }
 
-const seen = { shown: 0, refused: 0, crashed: 0, advised: 0 };
+const seen = { shown: 0, refused: 0, crashed: 0, advised: 0, forgotten: 0 };
 
 class Run {
   readonly file: string;
@@ -103,6 +103,10 @@ class Run {
   /** The stores that the file has named since the last write, unless the command has freed them. */
   used = new Set<string>();
   named: readonly string[] = [];
+  retired: readonly string[] = [];
+  /** The stores that a killed command was retiring, and those that another then took back. */
+  readonly leaving = new Set<string>();
+  readonly takenBack = new Set<string>();
   /** The parts at the last write, without those that may have left since. */
   anchors: readonly string[] = [];
   isRestoreInDoubt = false;
@@ -136,6 +140,7 @@ class Run {
     const retired = next.retires ? [...this.used].filter((one) => !routed.includes(one)) : [];
     if (this.used.size > 0 && !this.reachesMix(routed)) return false;
     this.named = routed;
+    this.retired = retired;
     this.anchors = this.anchors.filter((one) => routed.includes(one));
     for (const one of routed) this.used.add(one);
     const store = {
@@ -179,6 +184,7 @@ class Run {
         if (!BackendError.is(error) || error.code === "internal") throw error;
         seen[disks.writesLeft < 0 ? "crashed" : "refused"]++;
         if (disks.writesLeft >= 0) assert.equal(stateOfDisks(), before, error.message);
+        else this.killed();
       },
     );
     disks.writesLeft = Infinity;
@@ -194,6 +200,20 @@ class Run {
     seen.shown++;
     this.possible = [content];
     return store;
+  }
+
+  killed(): void {
+    for (const one of this.named) if (this.leaving.has(one)) this.takenBack.add(one);
+    for (const one of this.retired) this.leaving.add(one);
+  }
+
+  /** Two kills can make such a store look replaced. It is empty, so `forget` must lose nothing. */
+  async forgetTakenBack() {
+    for (const one of this.takenBack) {
+      await engenho("forget", this.file, one, "--backend", backend);
+      seen.forgotten++;
+    }
+    return this.open(Infinity);
   }
 
   /** A program records its routes only with its first write, or with a move. */
@@ -281,7 +301,7 @@ test(
         if (run.isRestoreInDoubt) return;
         await run.followAdvice();
         await run.route({ ...first, otherwise: run.anchors[0] ?? "" });
-        await using store = await run.open(Infinity);
+        await using store = (await run.open(Infinity)) ?? (await run.forgetTakenBack());
         expect(store).toBeDefined();
       },
     );
@@ -298,8 +318,16 @@ test(
         { type: "route", ...retiring, crashAfter: Infinity },
       ],
     ]);
+    // The first kill comes when only the retired part knows that it has left.
+    const swapped = [{ kinds: ["Secret"] as const, store: "disk:b" }];
+    examples.push([
+      [
+        { type: "route", ...first, otherwise: "disk:d", crashAfter: 13 },
+        { type: "route", ...first, routes: swapped, otherwise: "disk:a", crashAfter: 1 },
+      ],
+    ]);
     await fc.assert(property, { examples, numRuns: examples.length + numRuns });
     expect(Math.min(seen.shown, seen.refused, seen.crashed)).toBeGreaterThan(10);
-    expect(seen.advised).toBeGreaterThan(0);
+    expect(Math.min(seen.advised, seen.forgotten)).toBeGreaterThan(0);
   },
 );
