@@ -3,9 +3,16 @@
 import { createInMemoryBackend, type StoreBackend, wrapBackend } from "@engenho/sdk";
 import { expect, test } from "vitest";
 import { requirements, type Subject, wrapSubject } from "../src/index.ts";
+import {
+  applyAll,
+  crashDuring,
+  repeat,
+  stressScenarios,
+  verifyAll,
+} from "../src/checks/scenarios/index.ts";
 import inMemory from "../subjects/in-memory.ts";
 import { durableMemory } from "./support/durable-memory.ts";
-import { runAll } from "./support/fake-backend.ts";
+import { requirement, runAll } from "./support/fake-backend.ts";
 import { laggingHandles } from "./support/unusual/lagging-handles.ts";
 import { unorderedWatches } from "./support/unusual/unordered-watches.ts";
 
@@ -56,6 +63,18 @@ test("one kind has narrower capabilities than the others", async () => {
     open: () => createInMemoryBackend({ capabilities: { kinds } }),
   };
   expect(await failuresOf(subject, "CORE-")).toEqual([]);
+});
+
+test("a store without the native format crashes during a restore", async () => {
+  const script = [10, 20, 30, 40].flatMap((at) =>
+    repeat(4, applyAll(), crashDuring({ verb: "restore", at, count: 40 }), verifyAll()),
+  );
+  const check = requirement("T-1", stressScenarios({ scripts: [script], stepPool: [] }));
+  const { requirements: result } = await runAll(
+    [check],
+    durableMemory({ formats: ["json", "yaml"] }),
+  );
+  expect(result.map(({ status, message }) => message ?? status)).toEqual(["passed"]);
 });
 
 function returningBuffers(backend: StoreBackend): StoreBackend {

@@ -74,7 +74,7 @@ export function crashDuring({
     if (by === undefined) return scenario.skipCrashStep();
     const built =
       verb === "restore" && restores(scenario.capabilities)
-        ? buildSnapshot(scenario, random, size)
+        ? buildSnapshot(scenario, random, size, { mayBeInterrupted: true })
         : undefined;
     const finest = scenario.context.hasSteps && scenario.isOriginal ? "step" : "turn";
     const crashPoint = at === undefined && random.chance(0.3) ? "answer" : finest;
@@ -173,7 +173,7 @@ export function failSystemBefore({
     const { backend, model } = scenario;
     const built =
       verb === "restore" && restores(scenario.capabilities)
-        ? buildSnapshot(scenario, random, 2)
+        ? buildSnapshot(scenario, random, 2, { mayBeInterrupted: true })
         : undefined;
     scenario.record(
       `make the system fail with fail(), call ${verb}, then close and reopen the store`,

@@ -276,7 +276,7 @@ async function closeDuring(
   const { backend, model } = scenario;
   const built =
     verb === "restore" && restores(scenario.capabilities)
-      ? buildSnapshot(scenario, random, Math.max(30, size))
+      ? buildSnapshot(scenario, random, Math.max(30, size), { mayBeInterrupted: true })
       : undefined;
   scenario.record(
     `start ${built ? "a restore" : `${size} concurrent writes`}; close the store without waiting, and reopen it`,

@@ -222,7 +222,8 @@ export function interruptRestore({
     if (capabilities.reads !== "linearizable") return scenario.skipStep(needs.linearizable);
     if (by === "restore" && capabilities.restore !== "atomic")
       return scenario.skipStep(needs.atomicRestore);
-    const [one, two] = [buildSnapshot(scenario, random, size), buildSnapshot(scenario, random, 2)];
+    const one = buildSnapshot(scenario, random, size, { mayBeInterrupted: true });
+    const two = buildSnapshot(scenario, random, 2);
     const what = `restore ${one.text}, and ${by === "abort" ? "abort it" : `restore ${two.text}`} while it is in flight`;
     scenario.record(what);
     await verifyGets(scenario, model.refs());
@@ -317,13 +318,23 @@ export function moveToNewStore(): Step {
  * Builds a snapshot of `size` new resources. Some existing resources keep their body, some change
  * body or format, and some are omitted.
  */
-export function buildSnapshot(scenario: Scenario, random: Random, size: number): TakenSnapshot {
+export function buildSnapshot(
+  scenario: Scenario,
+  random: Random,
+  size: number,
+  { mayBeInterrupted = false }: { readonly mayBeInterrupted?: boolean } = {},
+): TakenSnapshot {
   const { bodies } = scenario;
+  // Reads must then tell the old body from the new one, and only `native` shows the stored format.
+  const relabelled = (entry: Entry): Entry =>
+    mayBeInterrupted && bodies.fullestFormat(entry.ref.kind) !== "native"
+      ? entry
+      : bodies.relabelled(entry);
   const old = [...scenario.model.entries().values()].slice(0, 12);
   const all = [
     ...old.flatMap(
       (entry, i) =>
-        [[], [bodies.relabelled(entry)], [bodies.fresh(random, entry.ref, entry.as)]][i % 3] ?? [],
+        [[], [relabelled(entry)], [bodies.fresh(random, entry.ref, entry.as)]][i % 3] ?? [],
     ),
     ...manyRefs(scenario, size).map((ref, i) =>
       i % 10 === 1 ? bodies.randomEntry(random, ref, "small") : bodies.fresh(random, ref),
