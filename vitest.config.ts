@@ -177,7 +177,7 @@ const projects: readonly TestProjectInlineConfiguration[] = [
     globalSetup: `${import.meta.dirname}/tests/packaging/pack-packages.ts`,
     testTimeout: hangsMs,
     // Half of a mutant's time on Bun or Deno is spent waiting.
-    maxConcurrency: 2,
+    maxConcurrency: isSoak ? 4 : 2,
   }),
 ];
 

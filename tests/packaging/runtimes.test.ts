@@ -207,7 +207,8 @@ describe.for(runtimes)("$name", ({ name, program, run, start, plugin, peer, diff
     const killable = chosen.map(({ id }) => id).filter((id) => !differing.includes(id));
     const correct = isSoak ? soundSubjects.map((subject) => subject.name) : [];
     test.concurrent.for([...killable, ...correct])("judges %s as on Node", async (id) => {
-      const { output } = await shell(`${run} judge.ts "$1"`, id);
+      // In order, because the suite may first say that it removed an earlier mutant's stores.
+      const { output } = await shell(`${run} judge.ts "$1" 2>&1`, id);
       expect(output.trim().split("\n").at(-1), output).toBe("[]");
     });
   });
