@@ -33,6 +33,19 @@ test("commits that were read before a failure are checked after it", async () =>
   expect(await namesIn(await history.open())).toEqual(["a", "other"]);
 });
 
+test("a handle's own commit is read if another call has failed since it was sent", async () => {
+  const store = await history.open();
+  const loseCommit = history.backUp();
+  history.after(/create 3.commit/, async () => {
+    // This read meets the failover, and finds the handle's state on the new server.
+    await namesIn(store);
+    await history.write("other");
+  });
+  history.fail(/list/, () => loseCommit());
+  await store.apply("native", body("c"));
+  expect(await history.storedNames()).toEqual(["a", "b", "c", "other"]);
+});
+
 test("one list that misses the last commit is no rollback", async () => {
   const store = await history.open();
   history.at(/list 2/, () => ({ keys: ["engenho-format"] }));

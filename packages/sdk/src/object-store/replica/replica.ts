@@ -119,10 +119,14 @@ export class Replica {
     return this.#alone(() => this.#follow(undefined));
   }
 
-  /** Like `catchUp`, for a commit that this handle has just created and need not read. */
-  confirm(created: StoredRecord): Promise<void> {
+  /**
+   * Like `catchUp`, for a commit that this handle has just created. It is read only if the epoch in
+   * which it was sent has ended, because another server may have another commit in its place.
+   */
+  confirm(created: StoredRecord, sentIn: number | undefined): Promise<void> {
     return this.#alone(async () => {
-      if (this.hasFailed || this.state.position < created.position) await this.#follow(created);
+      const known = sentIn === this.#requests.epoch ? created : undefined;
+      if (this.hasFailed || this.state.position < created.position) await this.#follow(known);
     });
   }
 

@@ -180,7 +180,7 @@ export class Committer {
     // Whatever the reply was, the log decides: the object may be ours although the reply was lost,
     // and it may be worthless although it was created.
     try {
-      await (isCreated ? replica.confirm(commit) : replica.catchUp());
+      await (isCreated ? replica.confirm(commit, guard.epoch) : replica.catchUp());
     } catch (cause) {
       const { code, reason, retryable } = BackendError.from(cause);
       throw new BackendError(code, reason, { retryable, outcome: "unknown", cause });
