@@ -62,6 +62,12 @@ test("a named piece runs again, although it has passed", async () => {
   expect(printed.at(-1)).toMatch(/b +passed +abc.*\nc +passed +def/);
 });
 
+test("a finished soak does not pass for a later commit", async () => {
+  await soak("true");
+  expect(await soak("true", { commit: "def" })).toBe(2);
+  expect(printed.at(-1)).toContain("has already passed");
+});
+
 test.each([
   [{ names: ["d"] }, "Pieces: a, b, c."],
   [{ seed: "8" }, "has the seed 7"],

@@ -69,6 +69,9 @@ function refusal({ pieces, names, directory, seed }: Soak, progress: Progress): 
   const unknown = names.find((name) => !Object.hasOwn(pieces, name));
   if (unknown !== undefined)
     return `Unknown piece "${unknown}". Pieces: ${Object.keys(pieces).join(", ")}.`;
+  // Otherwise the last release's results would pass for those of the next.
+  if (names.length === 0 && Object.keys(pieces).every((name) => progress.results[name]?.hasPassed))
+    return `The soak in ${directory} has already passed. To start a new one, move that folder away.`;
   if (seed === undefined || seed === progress.seed) return undefined;
   return `The soak in ${directory} has the seed ${progress.seed}. Unset SEED to continue it, or move that folder away.`;
 }

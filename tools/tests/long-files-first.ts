@@ -12,8 +12,8 @@ import { longFiles } from "./long-files.ts";
 const first = new Set(["tests/interop", "tests/packaging", "tests/programs"]);
 
 /**
- * Counts from 1. It depends on no other file, so that a soak which continues after a file was added
- * still runs every file.
+ * Counts from 1. It depends only on the path and `longFiles`, so that adding a file during a soak
+ * moves no other one to a shard that has already passed.
  */
 export function shardOf(path: string, count: number): number {
   const place = longFiles.indexOf(path);
