@@ -252,8 +252,8 @@ describe.each(["ext4", "xfs"] as const)("power loss on %s", slow, (kind) => {
     expect((await writing).code).toBe("unavailable");
     await backend.close();
     await restorePower(mount);
-    const again = await createFsBackend({ root, durability: "process" });
-    expect((await again.list("Pod", undefined, "yaml")).items.length).toBeLessThan(acknowledged);
-    await again.close();
+    await using again = await createFsBackend({ root, durability: "process" });
+    // A file whose name has reached the disk without its data is lost too. A list would reject.
+    expect(again.resourceCount()).toBeLessThan(acknowledged);
   });
 });
