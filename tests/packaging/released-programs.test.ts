@@ -42,6 +42,11 @@ afterAll(async () => {
 // Only for a run that hangs. The suite has its own limits.
 const timeout = 1_800_000;
 
+const isSoak = process.env["SOAK"] === "true";
+
+/** The soak's runs of the suite take minutes each, and wait for most of that time. */
+const ofSuite = { timeout, concurrent: isSoak };
+
 const programs: Readonly<Record<string, string>> = {
   conformance: "node_modules/@engenho/conformance/dist/cli/bin.js",
   engenho: "node_modules/@engenho/cli/dist/bin.js",
@@ -101,7 +106,7 @@ test.for(releaseNames.filter((name) => name !== "001-c9df5b3a"))(
   },
 );
 
-test("the backends are conformant", { timeout }, async () => {
+test("the backends are conformant", ofSuite, async () => {
   const program = "node_modules/@engenho/conformance/dist/cli/bin.js";
   const examples = ["custom-backend", "plain-backend"];
   const subjects = examples.map((name) => `examples/${name}/conformance.ts`);
@@ -126,18 +131,18 @@ test.for([
     "driver program",
     ["--exec", "python3 003-1e87bca0/programs/driver.py", "--filter", "/-00[1-4]/"],
   ],
-] as const)("the third release's %s is conformant", { timeout }, async ([, args]) => {
+] as const)("the third release's %s is conformant", ofSuite, async ([, args]) => {
   const program = "node_modules/@engenho/conformance/dist/cli/bin.js";
   await expectToRun("node", [program, ...args, ...quickMode]);
 });
 
-test("the fourth release's withPolling driver is conformant", { timeout }, async () => {
+test("the fourth release's withPolling driver is conformant", ofSuite, async () => {
   const program = "node_modules/@engenho/conformance/dist/cli/bin.js";
   const subject = ["sqlite:./polled.db", "--backend", "sqlite=./004-1ba4795f/programs/plugin.ts"];
   await expectToRun("node", [program, ...subject, ...partWith("EXT-0(0.|17)"), ...quickMode]);
 });
 
-test("the fifth release's batchWrites driver is conformant", { timeout }, async () => {
+test("the fifth release's batchWrites driver is conformant", ofSuite, async () => {
   const program = "node_modules/@engenho/conformance/dist/cli/bin.js";
   const subject = [
     "my-backend:./batched.db",
@@ -147,7 +152,7 @@ test("the fifth release's batchWrites driver is conformant", { timeout }, async 
   await expectToRun("node", [program, ...subject, ...partWith("CONC-0(01|13|17)"), ...quickMode]);
 });
 
-test("the fifth release's list of known failures still covers its bug", { timeout }, async () => {
+test("the fifth release's list of known failures still covers its bug", ofSuite, async () => {
   const program = "node_modules/@engenho/conformance/dist/cli/bin.js";
   const args = readFileSync(releaseDirectory("005-a429b29b/data/known-failure.json"), "utf8");
   await expectToRun("node", [program, "./005-a429b29b/programs/known-bug.ts", ...JSON.parse(args)]);
@@ -164,7 +169,7 @@ const ofOlderTemplates = partWith("CORE-08[02]", "WATCH-003", "SNAP-014", "EXT-0
 
 test.for([...templates.values()])(
   "the template $template of the release $release is conformant",
-  { timeout },
+  ofSuite,
   async ({ release, template }, { skip }) => {
     const database = databases[template];
     if (template in databases && database === undefined) skip();
@@ -177,7 +182,7 @@ test.for([...templates.values()])(
     const address = url?.replace(/^\w+/, "my-backend") ?? `my-backend:./${release}-${template}`;
     const program = "node_modules/@engenho/conformance/dist/cli/bin.js";
     const backend = `my-backend=./${release}/programs/${template}/plugin.ts`;
-    const isSmoke = release === releaseNames.at(-1) && process.env["SOAK"] !== "true";
+    const isSmoke = release === releaseNames.at(-1) && !isSoak;
     const size = isSmoke ? ["--smoke"] : ["--quick", ...ofOlderTemplates];
     await expectToRun("node", [program, address, "--backend", backend, ...size]);
   },

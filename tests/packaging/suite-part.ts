@@ -18,7 +18,7 @@ export function partWith(...more: readonly string[]): readonly string[] {
   return isSoak ? ["--quick", seed] : ["--filter", `/${[part, ...more].join("|")}/`];
 }
 
-/** For the `conformance` command: only small stores. In the soak, it leaves the size as it is. */
+/** For the `conformance` command: only small stores, and in the soak at most the default size. */
 export const quickMode: readonly string[] = isSoak ? ["--no-full", seed] : ["--lives=1"];
 
 /** For vitest. It includes the requirement that the manual adds. */

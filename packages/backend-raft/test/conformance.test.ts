@@ -28,12 +28,14 @@ test.skipIf(server === undefined)(
 /** What replication can affect. */
 const ofMembers = /^(CONC|EXT)-00/;
 
-// Each call goes to real processes, which are slow on a busy machine.
+// Each call goes to real processes, which are slow on a busy machine. So only the run by address
+// has the full size in the soak.
 if (server !== undefined)
   conformance((await import("../conformance.ts")).default, {
     strict: true,
     seed: Number(process.env["SEED"]),
     timeoutMs: 120_000,
     quick: !isSoak,
+    full: false,
     requirements: requirements.filter(({ id }) => isSoak || ofMembers.test(id)),
   });
