@@ -9,7 +9,8 @@ test.skipIf(server === undefined)(
   { timeout: 3_600_000 },
   async () => {
     await using cluster = await startNomad({ server });
-    const run = await suiteByAddress(`nomad://${new URL(cluster.address).host}`);
+    // The soak gets the default size, because the full one takes over an hour.
+    const run = await suiteByAddress(`nomad://${new URL(cluster.address).host}`, ["--no-full"]);
     expect(run, run.output).toMatchObject({ status: 0, notPassed: [] });
   },
 );
