@@ -1,4 +1,4 @@
-/** While kinds, namespaces and watches come and go, the heap and the disk level off. */
+/** Kinds, namespaces and watches that come and go leave nothing in the heap or on the disk. */
 
 import { readdirSync, statSync } from "node:fs";
 import { constants } from "node:http2";
@@ -13,7 +13,8 @@ import { closedAfterTest, definitionsKey, json, serve, temporaryDirectory } from
 
 /** Only the soak is long enough to fill the SDK's bounded history, and so to judge the heap. */
 const isSoak = process.env["SOAK"] === "true";
-const [warmRounds, rounds] = isSoak ? [60, 300] : [1, 3];
+/** The journal falls behind during a burst, so longer ones would take minutes to write. */
+const [roundsPerBurst, bursts] = isSoak ? [60, 5] : [1, 3];
 const tenantsAtOnce = 32;
 
 async function comeAndGo(client: Client, tenant: string): Promise<void> {
@@ -48,19 +49,24 @@ function diskBytes(root: string): number {
 
 test("churn leaves nothing behind", { timeout: 1_800_000 }, async () => {
   const root = await temporaryDirectory();
-  const { client } = await serve(closedAfterTest(await createFsBackend({ root, journal: true })));
+  const store = closedAfterTest(await createFsBackend({ root, journal: true }));
+  const { client } = await serve(store);
   let tenants = 0;
-  const heapAfter = async (count: number): Promise<number> => {
-    for (let round = 0; round < count; round++) {
+  const burst = async (): Promise<void> => {
+    for (let round = 0; round < roundsPerBurst; round++) {
       await Promise.all(
         Array.from({ length: tenantsAtOnce }, () => comeAndGo(client, `t${tenants++}`)),
       );
       await client.call(compactMethod, { revision: await client.revision() });
     }
-    await expect.poll(() => diskBytes(root), { timeout: 120_000 }).toBeLessThan(64 * 1024);
-    return heapBytes();
+    // Polling the disk would leave the journal no time to catch up.
+    await expect
+      .poll(() => store.diagnostics(), { timeout: 120_000 })
+      .toHaveProperty("journal.pending", 0);
+    await expect.poll(() => diskBytes(root)).toBeLessThan(64 * 1024);
   };
-  const warm = await heapAfter(warmRounds);
-  const growth = (await heapAfter(rounds)) - warm;
-  expect(growth).toBeLessThan((isSoak ? 2 : 16) * 2 ** 20);
+  await burst();
+  const warm = heapBytes();
+  for (let count = 0; count < bursts; count++) await burst();
+  expect(heapBytes() - warm).toBeLessThan((isSoak ? 2 : 16) * 2 ** 20);
 });
