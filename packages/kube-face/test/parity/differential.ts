@@ -140,6 +140,10 @@ function comparable(reply: Reply, object: JsonObject): unknown {
   };
 }
 
+function isUntracked({ status, body }: Reply): boolean {
+  return status === 200 && listAt(body, "metadata", "managedFields").length === 0;
+}
+
 export function differentialTests(simulated: Client, real: Client): void {
   beforeAll(async () => {
     const scale = { specReplicasPath: ".spec.replicas", statusReplicasPath: ".status.replicas" };
@@ -156,20 +160,19 @@ export function differentialTests(simulated: Client, real: Client): void {
     async (subject) => {
       const property = fc.asyncProperty(stepsFor(subject), async (steps) => {
         const name = uniqueName("random");
+        const path = `${collectionOf(subject)}/${name}`;
         for (const step of steps) {
+          // This known difference is in looser.ts.
+          if (step.verb === "apply" && isUntracked(await real.send("GET", path))) continue;
           const outcome = async (client: Client): Promise<unknown> => {
             const reply = await run(client, subject, name, step);
-            return comparable(
-              reply,
-              (await client.send("GET", `${collectionOf(subject)}/${name}`)).body,
-            );
+            return comparable(reply, (await client.send("GET", path)).body);
           };
           const [actual, expected] = await Promise.all([outcome(simulated), outcome(real)]);
           expect(actual, JSON.stringify(step)).toEqual(expected);
         }
         // The real server has only 254 addresses for Services, which a soak would use up.
         if (subject.kind === "Service") {
-          const path = `${collectionOf(subject)}/${name}`;
           await real.patch(path, { metadata: { finalizers: null } });
           await real.send("DELETE", path);
         }

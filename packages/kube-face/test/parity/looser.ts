@@ -102,6 +102,23 @@ export function looserTests(simulated: Client, real: Client): void {
     expect(statuses).toEqual({ here: 200, cluster: 409 });
   });
 
+  test("an apply that changes an object without managedFields", async () => {
+    const name = uniqueName("untracked");
+    const path = `/api/v1/namespaces/default/configmaps/${name}`;
+    const withValue = (a: string) => ({
+      apiVersion: "v1",
+      kind: "ConfigMap",
+      metadata: { name },
+      data: { a },
+    });
+    const statuses = await statusesOf(async (client) => {
+      await apply(client, path, withValue("old"));
+      await client.patch(path, { metadata: { managedFields: [{}] } });
+      return apply(client, path, withValue("new"));
+    });
+    expect(statuses).toEqual({ here: 200, cluster: 409 });
+  });
+
   test("a custom field that exceeds its format int32", async () => {
     const schema = { type: "integer", format: "int32" };
     const statuses = await statusesOf((client) => createCustom(client, schema, 2 ** 31));
