@@ -20,6 +20,8 @@ const wine = new Wine(place);
 const engenhoBin = "node_modules/@engenho/cli/dist/bin.js";
 // Only for a run that hangs. The suite has its own limits.
 const timeout = 1_800_000;
+/** Under Wine, a load of 400 files takes 4 s alone, and 30 s beside the suite's other checks. */
+const callLimit = "--timeout=120";
 
 function engenho(...args: readonly string[]): Promise<CommandResult> {
   return wine.node([engenhoBin, ...args], project).result;
@@ -52,6 +54,7 @@ test("the tutorial's SQLite backend is conformant, with its kill tests", { timeo
     ...quickMode,
     ...partWith("DUR-00[12]"),
     "--workers=2",
+    callLimit,
     "--report",
     "reports",
   ];
@@ -78,12 +81,13 @@ test("files, sealed files and a directory store work", async () => {
   ]);
 });
 
-test("a directory is conformant", async () => {
+test("a directory is conformant", { timeout }, async () => {
   mkdirSync(join(project, "suite"));
   const { code, output } = await conformance(
     String.raw`.\suite`,
     ...quickMode,
     "--workers=1",
+    callLimit,
     ...partWith("DUR-001"),
   );
   expect(code, output).toBe(0);
