@@ -12,7 +12,7 @@ export const longFiles: readonly string[] = [
   "tests/packaging/pages.test.ts",
   "packages/backend-raft/test/conformance.test.ts",
   "packages/backend-postgres/test/conformance.test.ts",
-  "packages/backend-fs/test/system-faults.test.ts",
+  "bench/test/bench.test.ts",
   "examples/s3/test/conformance.test.ts",
   "tests/programs/examples.test.ts",
 
