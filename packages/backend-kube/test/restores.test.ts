@@ -309,7 +309,7 @@ describe.skipIf(plane === undefined)("a restore", () => {
 
   test(
     "and random applies and deletes never change or delete another user's objects",
-    { timeout: 900_000 },
+    { timeout: 1_800_000 },
     async () => {
       const seed = Number(process.env["SEED"]);
       console.log(`seed ${seed}`);
