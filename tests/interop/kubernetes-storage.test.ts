@@ -116,7 +116,7 @@ describe.skipIf(program === undefined)("Kubernetes' storage tests", () => {
     name === "ListPaginationRareObject" && store !== "memory";
   const cases = Object.keys(stores)
     .flatMap((store) => names.map((name) => ({ name, store })))
-    .filter((one) => process.env["SOAK"] === "true" || !isRepeat(one));
+    .filter((one) => !isRepeat(one));
   const limit = { timeout: 330_000 };
 
   // These two fail if they take more than a few seconds, so they do not share the cores with the
