@@ -6,7 +6,7 @@ import { shellWord } from "../terminal/shell-word.ts";
 import type { Parts } from "./parts.ts";
 import type { Match, Member } from "./rules/compare.ts";
 import type { Decision } from "./rules/decide.ts";
-import { hasKey } from "./rules/layout.ts";
+import { hasKey, replacedMark, stampOf } from "./rules/layout.ts";
 import { argumentFor, findProblems, isLost, type Problem } from "./rules/problems.ts";
 
 const maxListed = 10;
@@ -179,8 +179,14 @@ export function describeGoingBack(address: string): string {
 }
 
 /** Whether an old copy is at the part's own address, so that the file is not at fault. */
-function hasGoneBack({ store, part, isCopy }: Match): boolean {
-  return !isCopy && store?.address === part.address;
+function hasGoneBack(match: Match): boolean {
+  return !match.isCopy && match.store?.address === match.part.address && !isReplaced(match);
+}
+
+/** An original learns of its replacement first, so the other parts may still name its address. */
+function isReplaced({ store, part }: Match): boolean {
+  const membership = store?.memberships.find((one) => one.part === part.id);
+  return stampOf(membership).endsWith(replacedMark);
 }
 
 /** A failover can undo a move in both stores, so that the resources are back in the retired one. */
@@ -197,6 +203,8 @@ function describeOld({ matches }: Decision, match: Match): string {
   const effect = "so it may lack resources or have deleted ones";
   if (hasGoneBack(match))
     return `${describeGoingBack(part.address)}, ${effect}: bring back its latest data`;
+  if (!isCopy && isReplaced(match))
+    return `${store?.address} is an old copy, because the mix has gone on with another store in its place: use the cluster file that names that store`;
   const problem = `${store?.address} is an old copy of the part ${isCopy ? originalOf(match) : part.address}`;
   const sound = matches.flatMap((one) => (one.fault ? [] : (one.store?.address ?? [])));
   return isCopy && sound.length > 0

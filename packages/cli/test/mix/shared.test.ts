@@ -84,6 +84,17 @@ describe.skipIf(server === undefined)("a mix on etcd", () => {
     expect(await old.refusal()).toContain("is an old copy");
   });
 
+  test("a part that a copy has replaced is an old copy before the other parts know it", async () => {
+    await siteWith(secretsIn("replaced", at("knowing")));
+    await engenho("copy", at("replaced"), at("replacement"));
+    await engenho("copy", at("knowing"), at("unknowing"));
+    await siteWith(secretsIn("replacement", at("knowing")));
+
+    const refusal = await (await siteWith(secretsIn("replaced", at("unknowing")), "")).refusal();
+    expect(refusal).toContain(`${at("replaced")} is an old copy, because the mix has gone on`);
+    expect(refusal).not.toContain("gone back in time");
+  });
+
   test("a directory of Events shows the loss of the shared part, until that is accepted", async () => {
     const site = await siteWith({
       routes: [{ kinds: ["Event"], store: "./events" }],

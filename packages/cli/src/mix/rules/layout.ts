@@ -88,6 +88,9 @@ export interface Membership {
 /** In `earlierRoutes`, the id of a part that the mix no longer has. */
 export const unknownPart = "unknown";
 
+/** Ends the stamp of an original that a copy has replaced. */
+export const replacedMark = "-left";
+
 /** Up to version 0.2.0, every key was masked like an address. The next writer replaces it. */
 export function hasKey(recorded: readonly string[], key: string): boolean {
   return recorded.includes(key) || recorded.includes(redactAddress(key));
