@@ -179,11 +179,14 @@ export function describeGoingBack(address: string): string {
 }
 
 /** Whether an old copy is at the part's own address, so that the file is not at fault. */
-function hasGoneBack(match: Match): boolean {
-  return !match.isCopy && match.store?.address === match.part.address && !isReplaced(match);
+function hasGoneBack({ store, part, isCopy }: Match): boolean {
+  return !isCopy && store?.address === part.address;
 }
 
-/** An original learns of its replacement first, so the other parts may still name its address. */
+/**
+ * An original learns of its replacement first, so the other parts may still name its address. Its
+ * mark also travels with copies and snapshots, so it does not prove that the file is outdated.
+ */
 function isReplaced({ store, part }: Match): boolean {
   const membership = store?.memberships.find((one) => one.part === part.id);
   return stampOf(membership).endsWith(replacedMark);
@@ -202,9 +205,9 @@ function describeOld({ matches }: Decision, match: Match): string {
   const { store, part, isCopy } = match;
   const effect = "so it may lack resources or have deleted ones";
   if (hasGoneBack(match))
-    return `${describeGoingBack(part.address)}, ${effect}: bring back its latest data`;
-  if (!isCopy && isReplaced(match))
-    return `${store?.address} is an old copy, because the mix has gone on with another store in its place: use the cluster file that names that store`;
+    return isReplaced(match)
+      ? `${part.address} is an old copy, with the data of a store that the mix has replaced, ${effect}: use the mix's newest cluster file, or, if this is that file, bring back the part's latest data`
+      : `${describeGoingBack(part.address)}, ${effect}: bring back its latest data`;
   const problem = `${store?.address} is an old copy of the part ${isCopy ? originalOf(match) : part.address}`;
   const sound = matches.flatMap((one) => (one.fault ? [] : (one.store?.address ?? [])));
   return isCopy && sound.length > 0

@@ -91,8 +91,20 @@ describe.skipIf(server === undefined)("a mix on etcd", () => {
     await siteWith(secretsIn("replacement", at("knowing")));
 
     const refusal = await (await siteWith(secretsIn("replaced", at("unknowing")), "")).refusal();
-    expect(refusal).toContain(`${at("replaced")} is an old copy, because the mix has gone on`);
+    expect(refusal).toContain(`${at("replaced")} is an old copy`);
+    expect(refusal).toContain("use the mix's newest cluster file");
     expect(refusal).not.toContain("gone back in time");
+  });
+
+  test("a part that is overwritten with the store that it has replaced needs its latest data", async () => {
+    await siteWith(secretsIn("earlier", at("beside")));
+    await engenho("copy", at("earlier"), at("later"));
+    const site = await siteWith(secretsIn("later", at("beside")));
+    await engenho("copy", at("earlier"), at("later"), "--replace");
+
+    const refusal = await site.refusal();
+    expect(refusal).toContain("bring back the part's latest data");
+    expect(refusal).toContain(`gives up what ${at("later")} has lost`);
   });
 
   test("a directory of Events shows the loss of the shared part, until that is accepted", async () => {
