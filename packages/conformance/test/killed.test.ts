@@ -6,7 +6,7 @@ import { once } from "node:events";
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
+import { setImmediate as nextTurn, setTimeout as sleep } from "node:timers/promises";
 import { BackendError, wrapBackend } from "@engenho/sdk";
 import { describe, expect, test, vi } from "vitest";
 import { requirements } from "../src/requirements/index.ts";
@@ -28,6 +28,17 @@ const unhurried = { timeoutMs: 100_000 };
 
 test("a correct store passes without a crash()", async () => {
   const { requirements: tested } = await runAll(killed, correct, unhurried);
+  expect(tested.map(({ status, message }) => message ?? status)).toEqual(["passed", "passed"]);
+});
+
+test("a correct store passes if its crash() takes the copy late, as a server does", async () => {
+  const store = durableMemory() as Required<Subject>;
+  const crash: Subject["crash"] = async (context, survivor) => {
+    // Enough for writers in memory to finish, if nothing stops them.
+    for (let turn = 0; turn < 200; turn++) await nextTurn();
+    return await store.crash(context, survivor);
+  };
+  const { requirements: tested } = await runAll(killed, { ...store, crash }, unhurried);
   expect(tested.map(({ status, message }) => message ?? status)).toEqual(["passed", "passed"]);
 });
 

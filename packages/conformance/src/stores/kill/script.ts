@@ -44,6 +44,7 @@ export type ScriptReply =
 
 /**
  * Runs a script. Calls `onAnswer` after each acknowledged call and `onEnd` when the kill is due.
+ * No call starts after that, because a simulated crash on a server takes its copy a little later.
  */
 export async function runScript(
   backend: StoreBackend,
@@ -52,13 +53,16 @@ export async function runScript(
   onEnd: () => void,
 ): Promise<void> {
   let count = 0;
+  let hasEnded = false;
   const end = async (): Promise<void> => {
     for (let turn = 0; turn < turns; turn++) await nextTurn();
+    hasEnded = true;
     onEnd();
   };
   const ends: Promise<void>[] = [];
   const run = async (calls: readonly ScriptCall[], client: number): Promise<void> => {
     for (const call of calls) {
+      if (hasEnded) return;
       const done: Promise<unknown> =
         call.verb === "apply" ? backend.apply(call.format, call.body) : backend.delete(call.ref);
       await done.catch((cause: unknown) => {
