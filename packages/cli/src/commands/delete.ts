@@ -81,11 +81,11 @@ export const remove: Command = {
  */
 async function deleteAll(targets: readonly Selected[], terminal: Terminal): Promise<number> {
   const label = ({ kind, query }: Selected): string => visible(nameOf(kind, query.name ?? ""));
-  const onUnreadable = (reason: string): void => terminal.log(visible(`warning: ${reason}`));
+  const onWarning = (reason: string): void => terminal.log(visible(`warning: ${reason}`));
   const deleted: Selected[] = [];
   for (const target of targets) {
     try {
-      await target.kind.delete({ ...target.query, onUnreadable });
+      await target.kind.delete({ ...target.query, onWarning });
       deleted.push(target);
       terminal.print(`${label(target)} deleted`);
     } catch (error) {
