@@ -53,6 +53,7 @@ const hiddenWarnings = [
   "ENGENHO_OLD_ETCD",
   "ENGENHO_SQL_DURABILITY",
   "ENGENHO_SQL_LOGIN",
+  "ENGENHO_STOPPED_UNITS",
   "ENGENHO_STRAY_COMMIT",
 ].map((code) => `--disable-warning=${code}`);
 
@@ -141,7 +142,7 @@ const projects: readonly TestProjectInlineConfiguration[] = [
   project("packages/backend-systemd", onSystemd),
   onCurrentSystemd("packages/backend-systemd", {
     ...onSystemd,
-    include: [isSoak ? "test/*.test.ts" : "test/{pods,pod-runtime,side-effects}.test.ts"],
+    include: [isSoak ? "test/*.test.ts" : "test/{deletes,pods,pod-runtime,side-effects}.test.ts"],
     // Only the host's release has docker.
     exclude: ["test/docker.test.ts"],
   }),

@@ -1,56 +1,24 @@
-/** An apply or a delete does to the machine what it should, and nothing else. */
+/** An apply does to the machine what it should, and nothing else. */
 
 import fs from "node:fs";
 import { join } from "node:path";
 import type { StoreBackend } from "@engenho/sdk";
-import { afterEach, describe, expect, onTestFinished, test, vi } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { Bus } from "../src/bus.ts";
-import { Manager } from "../src/manager.ts";
 import { PendingMarks } from "../src/units/pending-marks.ts";
-import { useMachine } from "./machine.ts";
-import { makeDirectory, openStore, plainUnit, problem, service, sleeps, unit } from "./support.ts";
-
-const machine = useMachine();
-afterEach(() => void vi.restoreAllMocks());
-
-/** The machine never reaches this target, so its units are started only by the store. */
-const enabled = { Install: { WantedBy: "multi-user.target" } };
-const early = { DefaultDependencies: false };
-const stays = { Type: "oneshot", RemainAfterExit: true, ExecStart: "/bin/true" };
-
-const open = (): Promise<StoreBackend> => openStore({ root: machine.root });
-
-const stateOf = (name: string): Promise<string> => machine.show(name, "ActiveState");
-
-/** A command that adds a line to a file in /run. */
-const logs = (file: string, line = "ran"): string => `/bin/sh -c 'echo ${line} >>/run/${file}'`;
-
-/** Waits until systemd has done all that it was asked to. */
-async function jobsDone(): Promise<void> {
-  await expect.poll(() => machine.systemctl("list-jobs", "--no-legend")).toBe("");
-}
-
-/** The lines that `logs` has written, once no job is left that could write more. */
-async function logged(file: string): Promise<readonly string[]> {
-  await jobsDone();
-  const path = join(machine.root, "run", file);
-  return fs.existsSync(path) ? fs.readFileSync(path, "utf8").trimEnd().split("\n") : [];
-}
-
-/** Writes and starts a unit of another owner. */
-async function startForeign(name: string, text: string): Promise<void> {
-  fs.writeFileSync(machine.path(name), text);
-  await machine.systemctl("daemon-reload");
-  await machine.systemctl("start", name);
-}
-
-async function countReloads(work: () => Promise<unknown>): Promise<number> {
-  const spy = vi.spyOn(Bus.prototype, "call");
-  await work();
-  const reloads = spy.mock.calls.filter(([{ member }]) => member === "Reload").length;
-  spy.mockRestore();
-  return reloads;
-}
+import {
+  countReloads,
+  early,
+  enabled,
+  jobsDone,
+  logged,
+  logs,
+  machine,
+  open,
+  startForeign,
+  stateOf,
+} from "./effects.ts";
+import { makeDirectory, openStore, problem, sleeps, unit } from "./support.ts";
 
 describe.skipIf(problem !== undefined)("a new link", () => {
   test("works once the store is closed", async () => {
@@ -144,6 +112,32 @@ describe.skipIf(problem !== undefined)("a hook", () => {
     expect(await machine.systemctl("is-enabled", name)).toBe("enabled");
   });
 
+  test("for any other shutdown, an update or a reset is not started", async () => {
+    const store = await open();
+    const shutdowns = [
+      "systemd-poweroff.service",
+      "systemd-soft-reboot.service",
+      "ctrl-alt-del.target",
+      "runlevel0.target",
+    ];
+    const others = [
+      "sigpwr.target",
+      "system-update.target",
+      "system-update-pre.target",
+      "system-update-cleanup.service",
+      "factory-reset.target",
+      "factory-reset-now.target",
+      "systemd-factory-reset-request.service",
+    ];
+    for (const wanting of [...shutdowns, ...others]) {
+      // Only a shutdown runs the stop command of a unit that has been active all along.
+      const more = others.includes(wanting) ? { ExecStopPost: "/bin/true" } : {};
+      const Service = { ExecStart: logs("events", wanting), ...more };
+      await store.apply("json", hook(`for-${wanting.split(".")[0]}`, wanting, Service));
+    }
+    expect(await logged("events")).toEqual([]);
+  });
+
   test("that is an instance is wanted by its target, and does not seem to lack Install", async () => {
     const store = await open();
     await store.apply("json", hook("each@", "sleep.target", { ExecStart: logs("each") }));
@@ -160,6 +154,8 @@ describe.skipIf(problem !== undefined)("a hook", () => {
     ["also-at-boot", "sleep.target multi-user.target", {}],
     ["rescuer", "rescue.target", {}],
     ["builder", "initrd-builder.target", {}],
+    ["rebooter", "reboot.service", {}],
+    ["updater", "system-update-daily.target", {}],
   ] as const)("is not %s, which is started and restarted", async ([name, targets, more]) => {
     const store = await open();
     for (const line of ["first", "second"]) {
@@ -338,102 +334,5 @@ describe.skipIf(problem !== undefined)("the start limit", () => {
     await store.apply("json", unit("Service", "looping", { Unit, Service, ...enabled }));
     await expect.poll(() => stateOf("looping")).toBe("failed");
     expect(await logged("looping")).toEqual(["ran", "ran"]);
-  });
-});
-
-describe.skipIf(problem !== undefined)("a delete", () => {
-  test("first stops the units in RequiredBy, such as the user of a mount", async () => {
-    const store = await open();
-    const Mount = { What: "tmpfs", Type: "tmpfs", Where: "/srv/db" };
-    const Install = { RequiredBy: "db.service" };
-    const { ref } = await store.apply("json", unit("Mount", "srv-db", { Mount, Install }));
-    await machine.expectActive("srv-db.mount");
-    await startForeign(
-      "db.service",
-      "[Unit]\nAfter=srv-db.mount\n[Service]\nType=exec\nExecStart=/bin/sleep infinity\n",
-    );
-    await store.delete(ref);
-    expect(await stateOf("db")).toBe("inactive");
-  });
-
-  test("stops a service with UpheldBy for good", async () => {
-    await startForeign("keeper.target", "[Unit]\n");
-    const store = await open();
-    // Older versions of systemd ignore this link, and know the setting only in a plain file.
-    const text = "[Service]\nExecStart=/bin/sleep infinity\n[Install]\nUpheldBy=keeper.target\n";
-    const { ref } = await store.apply("json", plainUnit("Service", "upheld", text));
-    await machine.expectActive("upheld");
-    await machine.systemctl("daemon-reload");
-    await store.delete(ref);
-    await jobsDone();
-    expect(await stateOf("upheld")).toBe("inactive");
-  });
-
-  test("spares the children of a service with KillMode=process that starts again", async () => {
-    const store = await open();
-    const ExecStart = "/bin/sh -c 'sleep infinity & echo $$! >>/run/logins; exec sleep infinity'";
-    const Service = { ExecStart, KillMode: "process" };
-    const { ref } = await store.apply("json", unit("Service", "logins", { Service, ...enabled }));
-    await expect.poll(() => logged("logins")).toHaveLength(1);
-    // This call comes between the stop and the removal of the file, where a socket may start it.
-    vi.spyOn(Manager.prototype, "resetFailed").mockImplementationOnce(async () => {
-      await machine.systemctl("start", "logins");
-      await expect.poll(() => logged("logins")).toHaveLength(2);
-    });
-    await store.delete(ref);
-    const children = await logged("logins");
-    expect(children).toHaveLength(2);
-    for (const pid of children) expect(fs.existsSync(join(machine.root, "proc", pid))).toBe(true);
-  });
-
-  /** Applies a unit that the other one requires, and returns the runs that a delete must spare. */
-  async function requireEarly(store: StoreBackend, name: string, by: string): Promise<string> {
-    const spec = { Unit: early, Service: stays, Install: { RequiredBy: by } };
-    await store.apply("json", unit("Service", name, spec));
-    await machine.expectActive(name);
-    await machine.systemctl("daemon-reload");
-    return await systemRuns();
-  }
-
-  async function systemRuns(): Promise<string> {
-    await jobsDone();
-    const names = ["sysinit.target", "basic.target", "dbus.service"];
-    return await machine.systemctl("show", "--property=ActiveState,InvocationID", ...names);
-  }
-
-  test.for(["sysinit", "basic"])("leaves %s.target running", async (target) => {
-    const store = await open();
-    const before = await requireEarly(store, `for-${target}`, `${target}.target`);
-    await store.delete(service(`for-${target}`));
-    expect(await systemRuns()).toBe(before);
-    expect(await stateOf(`for-${target}`)).toBe("inactive");
-  });
-
-  test("leaves other services running if a completed oneshot would pass the stop on", async () => {
-    // Beyond an inactive unit, systemd keeps the stops of units that depend on each other.
-    const runs = "[Service]\nExecStart=/bin/sleep infinity\n";
-    await startForeign("sidecar.service", `[Unit]\nPartOf=main.service\n${runs}`);
-    await startForeign("main.service", `[Unit]\nRequires=sidecar.service\n${runs}`);
-    const store = await open();
-    const Service = { Type: "oneshot", ExecStart: "/bin/true" };
-    const Install = { RequiredBy: "sysinit.target" };
-    await store.apply("json", unit("Service", "between", { Unit: early, Service, Install }));
-    const before = await requireEarly(store, "indirect", "between.service");
-    expect(await stateOf("between")).toBe("inactive");
-    await store.delete(service("indirect"));
-    expect(await systemRuns()).toBe(before);
-    expect(await stateOf("main")).toBe("active");
-  });
-
-  test("leaves sysinit.target running if it was interrupted after removing the links", async () => {
-    const options = { root: machine.root, directory: makeDirectory() };
-    const first = await openStore(options);
-    const before = await requireEarly(first, "cut", "sysinit.target");
-    await first.close();
-    fs.rmSync(join(options.directory, service("").kind, "cut"));
-    fs.rmSync(machine.path("sysinit.target.requires/cut.service"));
-    await openStore(options);
-    await expect.poll(() => machine.show("cut", "LoadState")).toBe("not-found");
-    expect(await systemRuns()).toBe(before);
   });
 });

@@ -70,6 +70,39 @@ describe.skipIf(problem !== undefined)("units", () => {
     expect(await show("b.service", "LoadState")).toBe("not-found");
   });
 
+  test("of other owners are named if a delete or a restore stops them", async () => {
+    const oneshot = "[Service]\nType=oneshot\nExecStart=/bin/true\n";
+    const required = "[Install]\nRequiredBy=login.service\n";
+    writeFiles({
+      "keys.service": `${oneshot}${required}`,
+      "vpn.service": `${oneshot}RemainAfterExit=yes\n${required}`,
+      "kept.target": "[Unit]\n",
+    });
+    fs.writeFileSync(join(machine.root, "etc/systemd/system/login.service"), sleeps);
+    await engenho("apply", "-f", "kept.target");
+    await engenho("snapshot", "systemd:", "before-vpn");
+    const removing = async (file: string, ...removal: readonly string[]) => {
+      expect(await engenho("apply", "-f", file)).toMatchObject({ code: 0 });
+      await machine.run("systemctl", "start", "login");
+      const { code, complaint } = await engenho(...removal);
+      const warnings = complaint.match(/^warning: .*/gm) ?? [];
+      return { code, warnings, login: await show("login", "ActiveState") };
+    };
+
+    const spared = { code: 0, warnings: [], login: "active" };
+    expect(await removing("keys.service", "delete", "-f", "keys.service")).toEqual(spared);
+    const warnings = [expect.stringMatching(/vpn.service: .*: login.service$/)];
+    const stopped = {
+      code: 0,
+      warnings,
+      login: expect.stringMatching(/^(inactive|deactivating)$/),
+    };
+    expect(await removing("vpn.service", "delete", "-f", "vpn.service")).toEqual(stopped);
+    const restore = ["restore", "systemd:", "before-vpn", "--replace"];
+    expect(await removing("vpn.service", ...restore)).toEqual(stopped);
+    await engenho("delete", "-f", "kept.target");
+  });
+
   test("change together with their drop-ins, and are deleted before them", async () => {
     writeFiles({ "j/j.service": `[Service]\nExecStart=/bin/true\n` });
     await engenho("apply", "-f", "j");
