@@ -27,6 +27,7 @@ unmount_memory() {
 }
 
 # link_claim LINK VOLUME IS-READ-ONLY: creates the named volume at its first use. Nothing here ever removes it.
+# Adds to claim_mounts the option with which the sandbox keeps a prune from removing it.
 link_claim() {
   local directory options=()
   # The mark of a volume that still needs its mode. It must outlive a Pod that is deleted meanwhile.
@@ -41,6 +42,10 @@ link_claim() {
   directory=$("$runtime" volume inspect --format '{{.Mountpoint}}' "$2") && ln -sfnT "$directory" "$1" || return 1
   if [[ -e $unfinished ]]; then
     chmod 777 "$directory" && sync "$directory" && rm -f "$unfinished" || return 1
+  fi
+  # docker prunes only plain volumes. For any other, the pause container would mount a device over a subPath's files.
+  if [[ $runtime == podman || $(docker volume inspect --format '{{.Driver}} {{len .Options}}' "$2") == "local 0" ]]; then
+    claim_mounts+=(--volume="$2:/claims/${1##*/}:ro,nocopy")
   fi
   "$3" || apply_fs_group "$directory"
 }

@@ -43,16 +43,18 @@ export async function readLogs(
   return Buffer.concat(chunks).toString();
 }
 
-/** A machine with podman, and a store on it. */
+/** A machine with a container runtime, and a store on it. */
 export class PodHost {
   machine!: SystemdMachine;
   store!: StoreBackend;
+  readonly #runtime: "podman" | "docker";
 
   /** Boots before the file's tests, unless there is a reason to skip them. */
-  constructor(problem: string | undefined) {
+  constructor(problem: string | undefined, runtime: "podman" | "docker" = "podman") {
+    this.#runtime = runtime;
     if (problem !== undefined) return;
     beforeAll(async () => {
-      this.machine = await startSystemd({ podman: true });
+      this.machine = await startSystemd({ [runtime]: true });
       await this.open();
     });
     afterAll(async () => {
@@ -68,6 +70,7 @@ export class PodHost {
       hostname: "node-1",
       stopTimeoutMs: 120_000,
       readOnly,
+      ...(this.#runtime === "docker" && { runtime: this.#runtime, pauseImage: image }),
     };
     this.store = await createSupervisedBackend(options);
   }
@@ -102,8 +105,8 @@ export class PodHost {
 
   /** Runs a script in a container of a running Pod. */
   async exec(name: string, script: string): Promise<string> {
-    return (await this.machine.run("podman", "exec", `default_${name}_main`, "sh", "-c", script))
-      .output;
+    const container = `default_${name}_main`;
+    return (await this.machine.run(this.#runtime, "exec", container, "sh", "-c", script)).output;
   }
 
   /** Identifies the current run of a container. */

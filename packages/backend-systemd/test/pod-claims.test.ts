@@ -1,0 +1,92 @@
+/** A prune spares the claims of a Pod that runs, and what protects them changes nothing else. */
+
+import { describe, expect, test } from "vitest";
+import { eventually, PodHost, refOf, shell } from "./pod-support.ts";
+import { lookForSystemd } from "./support.ts";
+
+const problem = await lookForSystemd(true);
+
+/** Only the host's release has docker. */
+const runtimes =
+  process.env["ENGENHO_SYSTEMD"] === "current"
+    ? (["podman"] as const)
+    : (["podman", "docker"] as const);
+
+function withClaim(claimName: string, script: string, mount: object = { subPath: "db" }) {
+  const volumeMounts = [{ name: "data", mountPath: "/data", ...mount }];
+  return {
+    volumes: [{ name: "data", persistentVolumeClaim: { claimName } }],
+    containers: [shell(script, { volumeMounts })],
+  };
+}
+
+describe.skipIf(problem !== undefined).each(runtimes)("with %s", (runtime) => {
+  const host = new PodHost(problem, runtime);
+  const must = async (command: string): Promise<string> => {
+    const result = await host.machine.run("sh", "-ec", command);
+    expect(result, command).toMatchObject({ code: 0 });
+    return result.output.trim();
+  };
+  const directoryOf = (claim: string): Promise<string> =>
+    must(`${runtime} volume inspect --format '{{.Mountpoint}}' default_${claim}`);
+
+  test("a claim survives every prune while its Pod runs, and can be removed afterwards", async () => {
+    await host.apply("db", withClaim("rows", "echo kept >/data/row; ls /; exec sleep 999"));
+    await host.apply("crashing", withClaim("whole", "echo kept >/data/row; exit 1", {}));
+    await host.untilReady("db");
+    await eventually(async () =>
+      expect((await host.container("crashing"))?.state.waiting?.reason).toBe("CrashLoopBackOff"),
+    );
+    const [rows, whole] = [await directoryOf("rows"), await directoryOf("whole")];
+
+    const prunes = ["container prune", "volume prune", "system prune --volumes"];
+    for (const prune of runtime === "podman" ? ["pod prune", ...prunes] : prunes)
+      await must(`${runtime} ${prune} --force`);
+    expect(await must(`cat ${rows}/db/row ${whole}/row`)).toBe("kept\nkept");
+    // The container sees only its subPath.
+    expect(await host.exec("db", "grep /_data /proc/self/mountinfo | cut -d' ' -f5")).toBe(
+      "/data\n",
+    );
+
+    for (const name of ["db", "crashing"]) await host.store.delete(refOf(name));
+    expect(await must(`stat -c '%u:%g %a' ${rows} ${whole}`)).toBe("0:0 777\n0:0 777");
+    expect(await must(`${runtime} ps --all --quiet`)).toBe("");
+    await must(`${runtime} volume rm default_rows default_whole`);
+  });
+
+  test("a subPath of a volume with a device keeps its files", async () => {
+    await must(
+      `mkdir -p /srv/disk; ${runtime} volume create -o type=none -o o=bind -o device=/srv/disk default_disk`,
+    );
+    const directory = await directoryOf("disk");
+    await must(`mkdir ${directory}/db; echo earlier >${directory}/db/row`);
+    expect(await host.output("reader", withClaim("disk", "cat /data/row"))).toBe("earlier\n");
+    // Nothing is left of a finished Pod.
+    const containers = `${runtime} ps --all --quiet --filter name=default_reader`;
+    await eventually(async () => expect(await must(containers)).toBe(""));
+  });
+
+  if (runtime === "docker") return;
+
+  test("podman's commands work on the pod of a Pod with a claim", async () => {
+    await host.apply("whole", withClaim("part", "exec sleep 999"));
+    await host.untilReady("whole");
+    await must("podman pod start default_whole; podman kube generate default_whole");
+    expect(await must("podman pod inspect --format '{{.State}}' default_whole")).toBe("Running");
+    await host.store.delete(refOf("whole"));
+  });
+
+  test("a delete during the first start leaves no pod", async () => {
+    await must(`mkdir -p /usr/local/bin; cat >/usr/local/bin/podman <<'END'
+#!/bin/sh
+/usr/bin/podman "$@" || exit
+case "$*" in "pod create"*__claims*) touch /run/held; sleep 999 ;; esac
+END
+chmod +x /usr/local/bin/podman`);
+    await host.apply("cut", withClaim("cut", "exec sleep 999"));
+    await eventually(async () => void (await must("test -e /run/held")));
+    await host.store.delete(refOf("cut"));
+    await must("rm /usr/local/bin/podman; podman volume rm default_cut");
+    expect(await must("podman pod ps --quiet")).toBe("");
+  });
+});
