@@ -201,6 +201,7 @@ const namesByFolder: Readonly<Record<string, readonly string[]>> = {
     "removed-settings",
     "restore",
     "restored-job",
+    "restored-pods",
     "running-pods",
     "safety",
     "serve",

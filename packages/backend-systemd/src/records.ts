@@ -21,6 +21,15 @@ import { syncDirectory, tryLock } from "@engenho/sdk/internal";
 /** The format version, which is the first word of every file. */
 const version = "engenho-systemd/1";
 
+/** A word at the end of a record's first line. Releases that do not know it ignore it. */
+const restoredWord = "restored";
+
+/** The content of a record. */
+export interface RecordedEntry extends StoredEntry {
+  /** Whether a restore wrote it. The open after a crash must know that too. */
+  readonly isRestored?: boolean;
+}
+
 /** A record that cannot be read. Its path gives its reference. */
 export type DamagedRecord = DamagedEntry & { readonly ref: ResourceRef };
 
@@ -89,8 +98,8 @@ export class Records {
    * Reads every record. A writable handle also removes the temporary files that a killed process
    * left.
    */
-  async load(): Promise<{ entries: StoredEntry[]; damaged: DamagedRecord[] }> {
-    const entries: StoredEntry[] = [];
+  async load(): Promise<{ entries: RecordedEntry[]; damaged: DamagedRecord[] }> {
+    const entries: RecordedEntry[] = [];
     const damaged: DamagedRecord[] = [];
     if (this.#isReadOnly && !existsSync(this.#directory)) return { entries, damaged };
     for (const file of await readdir(this.#directory, { recursive: true })) {
@@ -103,7 +112,7 @@ export class Records {
       const [name = "", namespace] = fileName.split(":").toReversed();
       const ref = { kind, name, ...(namespace === undefined ? {} : { namespace }) };
       try {
-        entries.push((await this.read(ref)) as StoredEntry);
+        entries.push((await this.read(ref)) as RecordedEntry);
       } catch (error) {
         const { reason } = BackendError.from(error);
         const denied = fileError(error, "read it").code === "permission_denied";
@@ -115,20 +124,21 @@ export class Records {
   }
 
   /** @throws BackendError `corrupt` if the record does not match its checksum. */
-  async read(ref: ResourceRef): Promise<StoredEntry | undefined> {
+  async read(ref: ResourceRef): Promise<RecordedEntry | undefined> {
     const bytes = await readIfExists(this.#path(ref));
     if (bytes === undefined) return undefined;
     const end = bytes.indexOf("\n");
-    const [fileVersion, revision, hash] = bytes.subarray(0, end).toString().split(" ");
+    const [fileVersion, revision, hash, origin] = bytes.subarray(0, end).toString().split(" ");
     const envelope = bytes.subarray(end + 1);
     if (fileVersion !== version || hash !== hashOf(envelope))
       throw new BackendError("corrupt", "the record is truncated or was modified");
-    return { ref, revision: revision as Revision, envelope };
+    return { ref, revision: revision as Revision, envelope, isRestored: origin === restoredWord };
   }
 
   /** Resolves when the record is durable. */
-  async put({ ref, revision, envelope }: StoredEntry): Promise<void> {
-    const head = `${version} ${revision} ${hashOf(envelope)}\n`;
+  async put({ ref, revision, envelope, isRestored }: RecordedEntry): Promise<void> {
+    const origin = isRestored === true ? ` ${restoredWord}` : "";
+    const head = `${version} ${revision} ${hashOf(envelope)}${origin}\n`;
     await failStoreIfUncertain(
       replaceFile(this.#path(ref), Buffer.concat([Buffer.from(head), envelope])),
     );

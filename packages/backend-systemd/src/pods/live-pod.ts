@@ -48,8 +48,9 @@ export async function livePod(
       object[unit.replace(/\.service$/, "")] = (await parts.inspect(unit, "Service")).object;
   }
   const reason = deletion === undefined ? (notRun ?? whyNotReady(status)) : "it is being deleted";
+  const hasNothingToDo = status.phase === "Succeeded" || observed.hasEndedEarlier === true;
   return {
-    ready: status.phase === "Succeeded" ? null : reason === undefined,
+    ready: hasNothingToDo ? null : reason === undefined,
     reason: reason ?? null,
     object,
   };

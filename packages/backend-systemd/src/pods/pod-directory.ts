@@ -63,7 +63,15 @@ export interface SandboxRecord {
   readonly waiting?: Waiting | undefined;
   /** Whether nothing of the Pod will run again. */
   readonly isFinished: boolean;
+  /** Whether a restore brought it back after its end. How it ended is unknown. */
+  readonly hasEndedEarlier?: boolean;
 }
+
+/** It has no exit code: an invented one could match a `podFailurePolicy`, and fail the Job. */
+const unknownEnd: Waiting = {
+  reason: "ContainerStatusUnknown",
+  message: "it had ended before the snapshot, which does not record how",
+};
 
 /** Reads are synchronous: for small files that is faster than the thread pool. */
 export class PodDirectory {
@@ -77,12 +85,14 @@ export class PodDirectory {
   sandbox(): SandboxRecord {
     const [hostIp, podIp] = this.#words("addresses");
     const [startTime] = this.#words("start-time");
+    const hasEndedEarlier = this.#words("finished")[0] === "earlier";
     return {
       startTime: startTime === undefined ? undefined : Number(startTime),
       hostIp,
       podIp,
-      waiting: this.#waiting("_sandbox"),
+      waiting: hasEndedEarlier ? unknownEnd : this.#waiting("_sandbox"),
       isFinished: this.#has("finished"),
+      hasEndedEarlier,
     };
   }
 
@@ -129,6 +139,12 @@ export class PodDirectory {
   async markTerminated(): Promise<void> {
     await replaceFile(this.#pathOf("terminated"), new Uint8Array());
     await replaceFile(this.#pathOf("finished"), new Uint8Array());
+  }
+
+  /** Keeps a restored Pod from starting, unless the host has a status of its own for it. */
+  async markEndedEarlier(): Promise<void> {
+    if (this.#has("start-time") || this.#has("finished")) return;
+    await replaceFile(this.#pathOf("finished"), Buffer.from("earlier\n"));
   }
 
   /** Whether the units are being removed to make way for a new spec. */

@@ -13,18 +13,31 @@ import {
   type Pod,
   podNameOfUnit,
   sandboxUnitName,
+  wasCountedByJob,
 } from "./pod.ts";
 import { PodDirectory } from "./pod-directory.ts";
 import type { PodFiles } from "./render/pod-files.ts";
 import { renderUnits, stopTimeout } from "./render/units.ts";
 import type { Container } from "./spec/container.ts";
-import { specChange } from "./spec-change.ts";
+import { type SpecChange, specChange } from "./spec-change.ts";
 
 /**
  * Why a Pod is brought up to date. Only `repair`, an apply of the unchanged manifest, undoes what
  * an administrator did to its units.
  */
 export type Occasion = "update" | "repair";
+
+/** How a Pod differs from what the host has. */
+interface Comparison {
+  /** The spec that the host runs, if it was recorded. */
+  readonly installed: string | undefined;
+  readonly isLegacy: boolean;
+  readonly change: SpecChange;
+  /** Whether the host's Pod must be removed first. */
+  readonly isReplaced: boolean;
+  /** Whether the Pod is installed from scratch. */
+  readonly isNew: boolean;
+}
 
 /** The caller runs one operation at a time for each Pod. */
 export class PodRunner {
@@ -70,24 +83,14 @@ export class PodRunner {
       return undefined;
     }
 
-    const installed = directory.installedSpec();
-    const isLegacy = hasLegacyUnits(sandbox);
-    const change = specChange(pod, installed, sandbox);
-    const canSwapImages = installed !== undefined && !isLegacy && !directory.sandbox().isFinished;
-    const isReplaced =
-      change.type === "other" ||
-      (change.type === "images" && !canSwapImages) ||
-      directory.wasTerminated() ||
-      directory.isBeingReplaced() ||
-      (isLegacy &&
-        !this.#hasAllLegacyUnits(pod) &&
-        (occasion === "repair" || this.#isEnabled(pod)));
+    const { installed, isLegacy, change, isReplaced, isNew } = this.#compare(pod, occasion);
     if (isReplaced) {
       await directory.markReplaced();
       await this.remove(pod.name);
     }
-    const isNew = isReplaced || (sandbox === undefined && installed === undefined);
-    if (isNew && podFiles.problems.length > 0) return podFiles.problems[0];
+    // A Pod that has ended does not wait for its ConfigMaps, which may be gone for good.
+    const hasEnded = pod.isRestored && wasCountedByJob(pod);
+    if (isNew && !hasEnded && podFiles.problems.length > 0) return podFiles.problems[0];
 
     await directory.create();
     for (const volume of podFiles.volumes) await writeData(directory.path, volume);
@@ -99,6 +102,7 @@ export class PodRunner {
       if (occasion === "repair" && pod.spec.restartPolicy === "Always")
         refusal = await this.#start(renderUnits(pod)[0]);
     } else {
+      if (hasEnded) await directory.markEndedEarlier();
       await writeData(directory.path, podFiles.run);
       refusal = await this.#installUnits(
         pod,
@@ -111,6 +115,11 @@ export class PodRunner {
     if (isNew || installed === undefined || change.type !== "none")
       await directory.setInstalledSpec(pod.specJson);
     return refusal && `systemd refused to start it: ${refusal}`;
+  }
+
+  /** Whether `run` would install the Pod from scratch. Changes nothing. */
+  isNew(pod: Pod): boolean {
+    return this.#compare(pod, "update").isNew;
   }
 
   /** What an administrator has done to the Pod's units, by unit name. Changes nothing. */
@@ -185,6 +194,25 @@ export class PodRunner {
     if (isLoaded) await manager.reload();
   }
 
+  #compare(pod: Pod, occasion: Occasion): Comparison {
+    const directory = new PodDirectory(this.#parts.root, pod.name);
+    const sandbox = this.#parts.files.read(sandboxUnitName(pod.name));
+    const installed = directory.installedSpec();
+    const isLegacy = hasLegacyUnits(sandbox);
+    const change = specChange(pod, installed, sandbox);
+    const canSwapImages = installed !== undefined && !isLegacy && !directory.sandbox().isFinished;
+    const isReplaced =
+      change.type === "other" ||
+      (change.type === "images" && !canSwapImages) ||
+      directory.wasTerminated() ||
+      directory.isBeingReplaced() ||
+      (isLegacy &&
+        !this.#hasAllLegacyUnits(pod) &&
+        (occasion === "repair" || this.#isEnabled(pod)));
+    const isNew = isReplaced || (sandbox === undefined && installed === undefined);
+    return { installed, isLegacy, change, isReplaced, isNew };
+  }
+
   /**
    * As a kubelet does, stops a Pod that only finalizers keep. Its status and logs stay until it is
    * deleted.
@@ -221,7 +249,12 @@ export class PodRunner {
     if (toWrite.length === 0 && !overwrites) return undefined;
     this.checkOwnership(pod);
     for (const unit of toWrite) await files.write(unit, pod.revision);
-    if (directory.sandbox().isFinished || !(overwrites || this.#isEnabled(pod))) return undefined;
+    if (!overwrites && !this.#isEnabled(pod)) return undefined;
+    if (directory.sandbox().isFinished) {
+      // It would otherwise look as if an administrator had disabled it.
+      await this.#enable(main);
+      return undefined;
+    }
     return await this.#start(main, {
       hasNewFiles: toWrite.length > 0,
       wasIncomplete: directory.installedSpec() === undefined,
@@ -236,14 +269,8 @@ export class PodRunner {
     main: Unit,
     { hasNewFiles = false, wasIncomplete = false } = {},
   ): Promise<string | undefined> {
-    const { files, host, manager, autoReload } = this.#parts;
-    if (files.missingLinks(main).length > 0) {
-      files.enable(main);
-      // A link that a power loss removes would look like the work of an administrator, and would
-      // not be restored.
-      for (const link of main.links) await syncDirectory(dirname(join(host.unitDirectory, link)));
-      await syncDirectory(host.unitDirectory);
-    }
+    const { manager, autoReload } = this.#parts;
+    await this.#enable(main);
     if (!autoReload) return undefined;
     // A unit that is not loaded is read when it starts.
     const isStale = await manager.property<boolean>(main.name, "NeedDaemonReload");
@@ -253,6 +280,16 @@ export class PodRunner {
     const state = wasIncomplete ? await manager.property<string>(main.name, "SubState") : undefined;
     const mayBeFailing = state !== undefined && /^(condition|stop|final)/.test(state);
     return await manager.start(main.name, mayBeFailing ? "Restart" : "Start");
+  }
+
+  async #enable(main: Unit): Promise<void> {
+    const { files, host } = this.#parts;
+    if (files.missingLinks(main).length === 0) return;
+    files.enable(main);
+    // A link that a power loss removes would look like the work of an administrator, and would not
+    // be restored.
+    for (const link of main.links) await syncDirectory(dirname(join(host.unitDirectory, link)));
+    await syncDirectory(host.unitDirectory);
   }
 
   /**

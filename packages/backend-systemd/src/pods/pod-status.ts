@@ -61,7 +61,8 @@ export function podStatus(
     );
   const initContainerStatuses = inits.map(statusOf);
   const containerStatuses = mains.map(statusOf);
-  const phase = phaseOf(isDeleted && containers.every(hasStopped), inits, mains, containerStatuses);
+  const isOver = found.hasEndedEarlier === true || (isDeleted && containers.every(hasStopped));
+  const phase = phaseOf(isOver, inits, mains, containerStatuses);
 
   const notReady = containerStatuses.filter(({ ready }) => !ready).map(({ name }) => name);
   const readiness = readinessOf(phase, notReady, lastChange(mains) ?? startTime);
@@ -125,13 +126,13 @@ function defaultWaiting(
 }
 
 function phaseOf(
-  wasTerminated: boolean,
+  isOver: boolean,
   inits: readonly ObservedContainer[],
   mains: readonly ObservedContainer[],
   statuses: readonly ContainerStatus[],
 ): Phase {
   if (inits.some((each) => each.isDone && !hasSucceeded(each))) return "Failed";
-  if (wasTerminated || mains.every(({ isDone }) => isDone))
+  if (isOver || mains.every(({ isDone }) => isDone))
     return mains.every(hasSucceeded) ? "Succeeded" : "Failed";
   const hasRun = ({ state, lastState }: ContainerStatus): boolean =>
     state.waiting === undefined || lastState.terminated !== undefined;

@@ -10,6 +10,7 @@ import {
 } from "@engenho/sdk";
 import { checkNamespace } from "../manifest.ts";
 import { endsWithin, inBatches, OperationQueue, retryUntilAborted } from "../operations.ts";
+import type { RecordedEntry } from "../records.ts";
 import type { Supervisor, SupervisorParts } from "../supervisor.ts";
 import { type Configuration, readConfiguration } from "./configuration.ts";
 import { type Deletion, livePod } from "./live-pod.ts";
@@ -22,6 +23,7 @@ import {
   type PodContext,
   readPod,
   sandboxUnitName,
+  wasCountedByJob,
 } from "./pod.ts";
 import { PodDirectory } from "./pod-directory.ts";
 import { type Occasion, PodRunner } from "./pod-runner.ts";
@@ -67,7 +69,7 @@ export class PodSupervisor implements Supervisor {
     this.#runner = new PodRunner(parts, this.#closing.signal);
   }
 
-  async open(entries: readonly StoredEntry[], damaged: readonly ResourceRef[]): Promise<void> {
+  async open(entries: readonly RecordedEntry[], damaged: readonly ResourceRef[]): Promise<void> {
     for (const entry of entries) {
       if (entry.ref.kind !== "Pod")
         this.#configurations.set(referenceKey(entry.ref), readConfiguration(entry));
@@ -94,7 +96,7 @@ export class PodSupervisor implements Supervisor {
     return kind === "Pod" ? 1 : 0;
   }
 
-  async check(entry: StoredEntry): Promise<readonly string[]> {
+  async check(entry: StoredEntry, restored?: readonly StoredEntry[]): Promise<readonly string[]> {
     checkNamespace(entry.ref, dnsLabel);
     if (entry.ref.kind !== "Pod") {
       readConfiguration(entry);
@@ -105,10 +107,10 @@ export class PodSupervisor implements Supervisor {
     // If a bundler has left out the script's files, this fails before the Pod is stored.
     podScript();
     await Promise.all(renderUnits(pod).map((unit) => this.#parts.validator.validate(unit)));
-    return pod.warnings;
+    return [...pod.warnings, ...(restored === undefined ? [] : this.#restoreWarnings(pod))];
   }
 
-  async run(entry: StoredEntry): Promise<readonly string[]> {
+  async run(entry: RecordedEntry): Promise<readonly string[]> {
     if (entry.ref.kind === "Pod") return await this.#run(this.#track(entry), "update");
     this.#configurations.set(referenceKey(entry.ref), readConfiguration(entry));
     await this.#refreshDependents(entry.ref);
@@ -206,7 +208,17 @@ export class PodSupervisor implements Supervisor {
     return hostNameOf(ref, this.#context.prefix);
   }
 
-  #track(entry: StoredEntry): TrackedPod {
+  /** Only the host that ran a Pod knows whether it has finished. */
+  #restoreWarnings(pod: Pod): readonly string[] {
+    const isLeaving = this.#pods.get(pod.name)?.deletion !== undefined;
+    if (pod.spec.restartPolicy === "Always" || isMarkedForDeletion(pod)) return [];
+    if (!isLeaving && !this.#runner.isNew(pod)) return [];
+    return wasCountedByJob(pod)
+      ? ["its Job has counted it, so it does not run again, and shows as ContainerStatusUnknown"]
+      : ["it runs even if it had finished, because a snapshot does not record that"];
+  }
+
+  #track(entry: RecordedEntry): TrackedPod {
     const tracked = { pod: readPod(entry, this.#context), dependencies: new Set<string>() };
     this.#pods.set(tracked.pod.name, tracked);
     return tracked;

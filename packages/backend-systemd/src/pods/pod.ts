@@ -1,8 +1,9 @@
 /** A stored Pod, and the names that it has on the host. */
 
 import { createHash } from "node:crypto";
-import { type ManifestValue, type ResourceRef, type StoredEntry, writeJson } from "@engenho/sdk";
+import { type ManifestValue, type ResourceRef, writeJson } from "@engenho/sdk";
 import { type Mapping, manifestOf, refuse } from "../manifest.ts";
+import type { RecordedEntry } from "../records.ts";
 import type { Runtime } from "./runtime.ts";
 import type { Container } from "./spec/container.ts";
 import { type PodSpec, readPodSpec } from "./spec/pod-spec.ts";
@@ -24,6 +25,8 @@ export interface PodContext {
 export interface Pod {
   readonly ref: ResourceRef;
   readonly revision: string;
+  /** Whether this revision comes from a snapshot. */
+  readonly isRestored: boolean;
   readonly context: PodContext;
   /** Its name in the container runtime, and the start of its units' names: `shop_web`. */
   readonly name: string;
@@ -37,12 +40,13 @@ export interface Pod {
 }
 
 /** @throws BackendError `invalid_manifest` if the Pod cannot be run as written. */
-export function readPod(entry: StoredEntry, context: PodContext): Pod {
+export function readPod(entry: RecordedEntry, context: PodContext): Pod {
   const manifest = manifestOf(entry);
   const name = hostNameOf(entry.ref, context.prefix);
   const pod: Pod = {
     ref: entry.ref,
     revision: entry.revision,
+    isRestored: entry.isRestored === true,
     context,
     name,
     directory: `${dataDirectory}/${sandboxUnitName(name)}`,
@@ -95,6 +99,26 @@ export function descriptionOf({ ref, specJson }: Pod): string {
 /** Whether a delete has been requested, and finalizers keep the manifest in the store. */
 export function isMarkedForDeletion(pod: Pod): boolean {
   return typeof pod.metadata.get("deletionTimestamp") === "string";
+}
+
+/**
+ * A snapshot has no status of a Pod. But the Job controller removes its finalizer once it has
+ * counted the Pod's end.
+ */
+export function wasCountedByJob({ metadata, spec }: Pod): boolean {
+  const itemsOf = (field: string): readonly ManifestValue[] => {
+    const value = metadata.get(field);
+    return Array.isArray(value) ? value : [];
+  };
+  const isJob = (owner: Mapping): boolean =>
+    owner.get("apiVersion") === "batch/v1" &&
+    owner.get("kind") === "Job" &&
+    owner.get("controller") === true;
+  return (
+    spec.restartPolicy !== "Always" &&
+    itemsOf("ownerReferences").map(mappingOf).some(isJob) &&
+    !itemsOf("finalizers").includes("batch.kubernetes.io/job-tracking")
+  );
 }
 
 /**
