@@ -49,7 +49,8 @@ export function createMyBackendDriver(db: DatabaseSync): Driver {
  * Reads the head and the entries in one snapshot. An entry that is newer than the head would stay
  * in the cache if a failover lost it.
  *
- * On a server, set a timeout in your client. The SDK has none for the first load.
+ * On a server, set a timeout in your client. The SDK has none for the first load. Also reconnect
+ * here, unless your client does: after a rollback, the SDK does not poll until a load succeeds.
  */
 function load(db: DatabaseSync): LoadedStore {
   db.exec("BEGIN"); // on a server: one statement, or the isolation level REPEATABLE READ

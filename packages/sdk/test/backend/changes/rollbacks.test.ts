@@ -67,6 +67,21 @@ test("a rollback that is reported only once is not forgotten when the reload fai
   expect(store.resourceCount()).toBe(0);
 });
 
+test("after a rollback, changes is called only when a load has succeeded", async () => {
+  driver.entries = [entry("lost")];
+  await using store = await open(driver);
+  driver.entries = [entry("kept")];
+  driver.onLoad = refuse;
+  await driver.send(rollback);
+  await driver.clock.move(3 * feedTimeoutMs);
+  expect(driver.connections).toBe(1);
+  expect(await failure(names(store))).toMatchObject({ code: "unavailable" });
+  driver.onLoad = () => {};
+  await driver.clock.move(feedTimeoutMs);
+  expect(await names(store)).toEqual(["kept"]);
+  expect(driver.connections).toBe(2);
+});
+
 test("a lost write does not succeed between two attempts to reload", async () => {
   await using store = await open(driver);
   driver.put = () => driver.delay(10).then(() => ({ position: 1n, previous: 0n }));
