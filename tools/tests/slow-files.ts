@@ -163,6 +163,7 @@ const namesByFolder: Readonly<Record<string, readonly string[]>> = {
     "threads",
   ],
   "packages/cli/test": [
+    "backup-files",
     "backup-in-place",
     "cluster-file",
     "damaged-manifest",

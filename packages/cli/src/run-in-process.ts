@@ -13,13 +13,17 @@ process.stdout.on("error", (error: NodeJS.ErrnoException) => {
 });
 process.stderr.on("error", () => undefined);
 
+const log = (line: string): void => void process.stderr.write(`${line}\n`);
+let divertedLog: typeof log | undefined;
+
 // The backends' warnings are for the user, so they look like the command's own. Node prints all
 // others, and has no listener with --no-warnings.
 for (const listener of process.listeners("warning")) {
   process.off("warning", listener);
   process.on("warning", (warning: NodeJS.ErrnoException) => {
-    if (warning.code?.startsWith("ENGENHO_") !== true) listener(warning);
-    else process.stderr.write(`warning: ${visible(warning.message)}\n`);
+    if (warning.code?.startsWith("ENGENHO_") === true)
+      (divertedLog ?? log)(`warning: ${visible(warning.message)}`);
+    else if (divertedLog === undefined) listener(warning);
   });
 }
 
@@ -36,7 +40,8 @@ function status(line: string): void {
 process.exitCode = await main(process.argv.slice(2), {
   print: (line) => void process.stdout.write(`${line}\n`),
   drained: (signal) => untilRoom(process.stdout, signal),
-  log: (line) => void process.stderr.write(`${line}\n`),
+  log,
+  divertProcessWarnings: (target) => void (divertedLog = target),
   ...(process.stderr.isTTY && process.env["TERM"] !== "dumb" && { status }),
   environment: process.env,
   untilInterrupted,

@@ -54,6 +54,8 @@ export interface OpenPurpose {
   readonly onProgress?: OpenOptions["onProgress"];
   /** Receives warnings, and a line for each change that opening makes. */
   readonly report?: (line: string) => void;
+  /** Whether `report` gets no hints on a store that is in order. */
+  readonly isQuiet?: boolean | undefined;
   /** Receives a line for each damaged mix record. Default: it is reported as a warning. */
   readonly onDamage?: (line: string) => void;
   /** Receives a line for each kind that has to move, before the move is checked. */

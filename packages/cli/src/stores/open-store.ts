@@ -75,8 +75,9 @@ export async function openFaceFor(
   mode: OpenMode,
   purpose: OpenPurpose,
 ): Promise<StoreBackend> {
+  const report = (line: string): void => terminal.log(visible(line));
   const store = await withProgress(terminal, `opening ${plan.declaration.name}`, (onProgress) =>
-    openFace(plan, mode, { ...purpose, onProgress, report: (line) => terminal.log(visible(line)) }),
+    openFace(plan, mode, { ...purpose, onProgress, report, isQuiet: terminal.isQuiet }),
   );
   try {
     for (const problem of await checkRoutes(plan, store, purpose.manifests ?? []))

@@ -7,7 +7,7 @@ import { visible } from "./visible.ts";
 const logSeconds = 10;
 
 export async function withProgress<T>(
-  { status, log }: Terminal,
+  { status, log, isQuiet = false }: Terminal,
   activity: string,
   work: (report: (detail: string) => void) => Promise<T>,
 ): Promise<T> {
@@ -16,7 +16,7 @@ export async function withProgress<T>(
   const timer = setInterval(() => {
     const line = visible(`${text} (${++seconds} s)`);
     if (status !== undefined) status(line);
-    else if (seconds % logSeconds === 0) log(line);
+    else if (!isQuiet && seconds % logSeconds === 0) log(line);
   }, 1_000);
   try {
     return await work((detail) => void (text = `${activity}: ${detail}`));
