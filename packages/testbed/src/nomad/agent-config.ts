@@ -5,6 +5,7 @@
 /** What differs between agents. */
 export interface AgentPlan {
   readonly name: string;
+  readonly region: string;
   readonly dataDirectory: string;
   readonly ports: AgentPorts;
   /** The serf ports of all servers of the cluster, including this one. */
@@ -31,6 +32,7 @@ export function agentConfig(plan: AgentPlan): string {
   const closed = `127.0.0.1:${plan.closedPort}`;
   return `
 name                 = "${plan.name}"
+region               = "${plan.region}"
 data_dir             = ${JSON.stringify(plan.dataDirectory)}
 bind_addr            = "127.0.0.1"
 disable_update_check = true

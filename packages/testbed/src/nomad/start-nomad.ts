@@ -22,6 +22,8 @@ export interface NomadOptions {
    * pending.
    */
   readonly client?: boolean;
+  /** Default `global`. */
+  readonly region?: string;
   /** Whether ACLs are enabled. Default false. */
   readonly acl?: boolean;
   /** The servers' `job_max_source_size`, such as `1KB`. Default: Nomad's. */
@@ -110,7 +112,7 @@ async function startIn(
 async function createAgents(
   workspace: Workspace,
   server: FoundServer,
-  { size = 1, client = false, acl = false, maxSourceSize }: NomadOptions,
+  { size = 1, client = false, region = "global", acl = false, maxSourceSize }: NomadOptions,
 ): Promise<readonly NomadAgent[]> {
   const program = await installProgram(workspace, server.path);
   const [closedPort = 0] = await freePorts(1);
@@ -123,6 +125,7 @@ async function createAgents(
     allPorts.map((ports, index) =>
       createAgent(workspace, program, {
         name: `agent${index}`,
+        region,
         dataDirectory: join(workspace.directory, `agent${index}`),
         ports,
         serfPorts: allPorts.map(({ serf }) => serf),
