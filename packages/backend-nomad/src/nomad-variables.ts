@@ -85,7 +85,7 @@ export function warnOfIgnoredVariables(
     if (!value) continue;
     if (variable.startsWith("NOMAD_VAR_")) {
       const advice =
-        "jobs get the defaults of their variables; apply `nomad job run -output` instead";
+        "jobs get the defaults of their variables; apply `nomad job run -output` instead, run without VAULT_TOKEN and CONSUL_HTTP_TOKEN";
       warnOfIgnoredVariable(variable, advice);
     } else if (namesHost && tlsVariable.test(variable)) {
       const advice = "nomad://host does not use TLS; for that, write nomad: and set NOMAD_ADDR";

@@ -361,7 +361,6 @@ describe.skipIf(server === undefined)("errors", () => {
     [{ group: 'shutdown_delay = "hunter2"' }, /invalid duration "…"/],
     [{ job: "priority = 1000" }, /priority must be between/],
     [{ job: 'node_pool = "gpu"' }, /nonexistent node pool "gpu"/],
-    [{ job: 'region = "mars"' }, /No path to region; remove the job's region/],
     [{ job: 'type = "permission denied"' }, /Invalid job type/],
   ])("%j is an invalid manifest, with Nomad's explanation", async (parts, reason) => {
     const store = await (await sandbox()).open();

@@ -34,7 +34,11 @@ export interface Sandbox {
   /** Parses a job file on the server. */
   parse(file: Uint8Array): Promise<Partial<Job>>;
   /** Runs the `nomad` command in the namespace, and returns its output. */
-  command(args: readonly string[], input?: Uint8Array): Promise<string>;
+  command(
+    args: readonly string[],
+    input?: Uint8Array,
+    variables?: NodeJS.ProcessEnv,
+  ): Promise<string>;
 }
 
 /**
@@ -69,8 +73,8 @@ function sandboxIn(cluster: Nomad, namespace: string): Sandbox {
       await request("POST", "jobs", { Job: { ...job, Namespace: namespace }, Submission });
     },
     parse: (file) => request("POST", "jobs/parse", { JobHCL: decode(file) }),
-    async command(args, input) {
-      const env = { NOMAD_ADDR: address, NOMAD_NAMESPACE: namespace };
+    async command(args, input, variables) {
+      const env = { ...variables, NOMAD_ADDR: address, NOMAD_NAMESPACE: namespace };
       const running = promisify(execFile)(server?.path ?? "", args, { env });
       running.child.stdin?.end(input);
       return (await running).stdout;
