@@ -118,6 +118,31 @@ describe.skipIf(server === undefined)("tasks", () => {
     expect((await box.open()).resourceCount()).toBe(0);
     expect(await allocationCount(box)).toBe(2);
   });
+
+  test("an unchanged batch job runs again only after a delete or garbage collection", async () => {
+    const box = await sandbox();
+    const store = await box.open();
+    const { record, pids } = await startLog();
+    const file = jobFile("web", { job: `${batch}\nmeta { run = uuidv4() }`, script: record });
+    const untilRun = async (times: number): Promise<void> => {
+      await expect.poll(pids, eventually).toHaveLength(times);
+      await expect.poll(() => box.job("web"), eventually).toMatchObject({ Status: "dead" });
+    };
+    const { ref } = await store.apply("hcl", file);
+    await untilRun(1);
+    expect(await store.apply("hcl", file)).toMatchObject({ operation: "unchanged" });
+
+    await store.delete(ref);
+    await store.apply("hcl", file);
+    await untilRun(2);
+
+    const snapshot = await store.snapshot();
+    expect(await allocationCount(box)).toBe(2);
+    await box.request("PUT", "system/gc");
+    await expect.poll(() => box.request("GET", "jobs"), eventually).toEqual([]);
+    await store.restore(snapshot);
+    await untilRun(3);
+  });
 });
 
 describe.skipIf(server === undefined)("ready", () => {
