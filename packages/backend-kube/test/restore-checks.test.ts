@@ -346,6 +346,36 @@ describe.skipIf(plane === undefined)("before it writes, a restore", () => {
     ]);
   });
 
+  test("warns of each Job or Pod that it would run again", async () => {
+    const job = (name: string, suspend = false) =>
+      manifest("Job", `default/${name}`, { spec: { ...jobSpec, suspend } });
+    const pod = (name: string, restartPolicy?: string) =>
+      manifest("Pod", `default/${name}`, {
+        spec: { restartPolicy, containers: [{ name: "a", image: "a" }] },
+      });
+    const remaining = [job("remaining"), pod("remaining", "Never")];
+    const store = await storeWith(...remaining);
+    const snapshot = await snapshotOf(
+      job("migration"),
+      pod("once", "Never"),
+      pod("retried", "OnFailure"),
+      // None of these repeats finished work.
+      ...remaining,
+      job("suspended", true),
+      pod("server"),
+      pod("explicit-server", "Always"),
+    );
+    const predicted = await store.validateRestore?.(snapshot);
+    expect(predicted?.toSorted()).toEqual([
+      expect.stringMatching(/^Job default\/migration: .* runs even if it had finished/),
+      expect.stringMatching(/^Pod default\/once: /),
+      expect.stringMatching(/^Pod default\/retried: /),
+    ]);
+    const reported: string[] = [];
+    await store.restore(snapshot, { onWarning: (line) => void reported.push(line) });
+    expect(reported.toSorted()).toEqual(predicted?.toSorted());
+  });
+
   test("a write that adds an owner undoes another client's edit of a schemaless map", async () => {
     const owner = manifest("Secret", "default/late-owner");
     const memo = manifest(

@@ -9,6 +9,7 @@ import type { Sources } from "../sources.ts";
 import type { StoreParts } from "../store-parts.ts";
 import { storedDependents } from "./dependents.ts";
 import { checkReclaimPolicy } from "./doomed-volume.ts";
+import { repeatedWorkWarning } from "./repeated-work.ts";
 import { oncePerRestore, type RestoredEntry } from "./restored-entries.ts";
 import { checkAllocations } from "./service-allocations.ts";
 import { staleValueWarning } from "./stale-values.ts";
@@ -48,7 +49,8 @@ export async function checkRestored(
   if (!exists && !isService) {
     const warning =
       (await lostVolumeWarning(restored, parts)) ??
-      (await staleValueWarning(restored, sources, parts));
+      (await staleValueWarning(restored, sources, parts)) ??
+      repeatedWorkWarning(restored);
     return warning === undefined ? [] : [warning];
   }
   // The server would judge these by what the restore is about to change.
