@@ -72,7 +72,17 @@ describe.skipIf(problem !== undefined)("with docker, a pod", () => {
     const status = { containerStatuses: [{ ready: true, restartCount: 0 }] };
     await expect.poll(() => store.live?.(ref)).toMatchObject({ object: { status } });
     await expect.poll(() => readLogs(store, ref)).toBe(text);
-    await store.delete(ref);
+    await store.close();
+
+    // A colleague leaves out the runtime.
+    await using other = await createSupervisedBackend({ root: own.root, stopTimeoutMs: 60_000 });
+    const notRun = { "default_printer.service": expect.stringContaining("runtime=docker") };
+    expect(other.diagnostics()).toMatchObject({ notRun });
+    for (const metadata of [{}, { labels: { a: "b" } }]) {
+      const applied = other.apply("json", manifestOf("Pod", "printer", { spec }, metadata));
+      await expect(applied).rejects.toMatchObject({ code: "conflict", outcome: "none" });
+    }
+    await other.delete(ref);
     expect(await run("docker ps -aq; docker volume ls -q; ls /var/lib/engenho/pods")).toBe("");
   });
 

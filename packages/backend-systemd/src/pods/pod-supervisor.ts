@@ -12,6 +12,7 @@ import { checkNamespace } from "../manifest.ts";
 import { endsWithin, inBatches, OperationQueue, retryUntilAborted } from "../operations.ts";
 import type { RecordedEntry } from "../records.ts";
 import type { Supervisor, SupervisorParts } from "../supervisor.ts";
+import { checkRuntime } from "./check-runtime.ts";
 import { type Configuration, readConfiguration } from "./configuration.ts";
 import { type Deletion, livePod } from "./live-pod.ts";
 import { openLogs } from "./logs.ts";
@@ -104,6 +105,7 @@ export class PodSupervisor implements Supervisor {
     }
     const pod = readPod(entry, this.#context);
     this.#runner.checkOwnership(pod);
+    checkRuntime(pod, this.#parts.files);
     // If a bundler has left out the script's files, this fails before the Pod is stored.
     podScript();
     await Promise.all(renderUnits(pod).map((unit) => this.#parts.validator.validate(unit)));
@@ -251,6 +253,7 @@ export class PodSupervisor implements Supervisor {
       // the meantime.
       if (this.#pods.get(pod.name) !== tracked || tracked.deletion !== undefined) return [];
       const files = this.#render(tracked);
+      checkRuntime(pod, this.#parts.files);
       const notRun = await this.#runner.run(pod, files, occasion);
       if (notRun === undefined) this.#notRun.delete(pod.name);
       else this.#notRun.set(pod.name, notRun);

@@ -1,0 +1,23 @@
+/** Keeps a handle with another `runtime` from changing a Pod that is on the host. */
+
+import { BackendError } from "@engenho/sdk";
+import type { UnitFiles } from "../unit-files.ts";
+import { isMarkedForDeletion, type Pod, sandboxUnitName } from "./pod.ts";
+
+/**
+ * With the other runtime's settings, the Pod's script could not stop its containers, and would
+ * start new ones on empty claims. A delete uses the settings that the host has, so it always works.
+ *
+ * @throws BackendError `conflict` if the Pod's units are for another runtime.
+ */
+export function checkRuntime(pod: Pod, files: UnitFiles): void {
+  const sandbox = files.read(sandboxUnitName(pod.name));
+  if (sandbox?.isIntact !== true || isMarkedForDeletion(pod)) return;
+  const installed = /^After=.* docker\.service$/m.test(sandbox.text) ? "docker" : "podman";
+  if (installed === pod.context.runtime.name) return;
+  throw new BackendError(
+    "conflict",
+    `the Pod runs with ${installed}: open the store with that runtime (in an address: ?runtime=${installed})`,
+    { outcome: "none" },
+  );
+}
