@@ -12,7 +12,8 @@ import { failureOf, jobFile, open, server, shown } from "./support.ts";
 const refusal = {
   code: "invalid_manifest",
   outcome: "none",
-  reason: expect.stringContaining("NOMAD_REGION"),
+  // The advice must not be the job's region, with which a restore would replace that region's jobs.
+  reason: expect.stringContaining("NOMAD_REGION to the region of the agent"),
 };
 
 function jobIn(region: string, name: string): Uint8Array {
