@@ -14,7 +14,6 @@ import { Connection } from "./client/connection.ts";
 import { Dialer } from "./client/dialer.ts";
 import { Notifier } from "./notifier.ts";
 import { prepareStore } from "./prepare-store.ts";
-import { rowSecurityWarnings } from "./row-security.ts";
 import { positionOf } from "./rows.ts";
 import { StoreReader } from "./store-reader.ts";
 import { StoreWriter } from "./store-writer.ts";
@@ -50,7 +49,6 @@ function createDriver(settings: Settings, create: boolean): Driver {
   // Every commit trims too, and reports a failure to its caller.
   const trimming = setInterval(() => void writer.trim().catch(() => {}), trimEveryMs).unref();
   let isPrepared = false;
-  let warnings: readonly string[] = [];
 
   function notified(payload: string): void {
     if (payload.endsWith(` ${settings.store}`) && !payload.startsWith(writer.id)) driver.wake();
@@ -70,16 +68,12 @@ function createDriver(settings: Settings, create: boolean): Driver {
   const driver = withPolling(
     {
       async load(signal) {
-        if (!isPrepared) {
-          await prepareStore(forReads, settings, create);
-          warnings = await rowSecurityWarnings(forReads, settings);
-        }
+        if (!isPrepared) await prepareStore(forReads, settings, create);
         isPrepared = true;
         return await reader.load(signal).catch(readFailed);
       },
       ...batchWrites((writes) => writer.writeMany(writes).then(announce)),
       replaceAll: (entries) => writer.replaceAll(entries).then(announce),
-      diagnostics: () => (warnings.length === 0 ? {} : { warnings }),
       async close() {
         clearInterval(trimming);
         await notifier.close();

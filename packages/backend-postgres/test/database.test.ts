@@ -123,29 +123,6 @@ describe.skipIf(servers.some(({ found }) => found === undefined)).each(servers)(
       expect(await names(reader)).toEqual(["a"]);
     });
 
-    test("a role gets a warning if row-level security can hide a part of its store", async () => {
-      await database.sql("CREATE ROLE auditor LOGIN");
-      await database.sql(postgresSchemaSql({ schema: "policed", reader: "auditor" }));
-      const owner = await open(at("schema=policed"));
-      for (const name of ["hidden", "shown"]) await put(owner, name);
-      const seenBy = async (role: string) => {
-        const store = await open(at("schema=policed", role));
-        return { names: await names(store), warnings: store.diagnostics()["warnings"] };
-      };
-      const everything = { names: ["hidden", "shown"], warnings: undefined };
-
-      await database.sql(`ALTER TABLE policed.engenho_entries ENABLE ROW LEVEL SECURITY;
-        CREATE POLICY visible ON policed.engenho_entries USING (store = 'default')`);
-      expect(await seenBy("auditor")).toEqual(everything);
-
-      await database.sql("ALTER POLICY visible ON policed.engenho_entries USING (key !~ 'hidden')");
-      expect(await seenBy("auditor")).toEqual({
-        names: ["shown"],
-        warnings: [expect.stringContaining("row-level security")],
-      });
-      expect(await seenBy("postgres")).toEqual(everything);
-    });
-
     test("a role with one schema and two connections serves 64 clients with few commits", async () => {
       await database.sql(
         "CREATE ROLE tenant LOGIN CONNECTION LIMIT 2; CREATE SCHEMA AUTHORIZATION tenant",
