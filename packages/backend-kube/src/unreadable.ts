@@ -61,19 +61,6 @@ export class UnreadableParts {
   }
 
   /**
-   * A warning if the store has confined itself to the context's namespace. The same options then
-   * mean a larger store to a colleague, and this user cannot find out whether it holds more.
-   */
-  namespaceWarnings(): string[] {
-    if (!this.#sources.all.some(({ isNarrowed }) => isNarrowed)) return [];
-    const namespace = this.#parts.defaultNamespace;
-    return [
-      `the user may not list all namespaces, so a snapshot holds only ${namespace}, and its restore by a user with more rights deletes the store's objects in any other; ` +
-        `set namespaces (?namespaces=${namespace} in an address) for both the snapshot and the restore`,
-    ];
-  }
-
-  /**
    * @throws BackendError `permission_denied` if the user may not list a kind that `kinds` names, or
    *   may list nothing.
    */
