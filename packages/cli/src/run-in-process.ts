@@ -16,16 +16,15 @@ process.stderr.on("error", () => undefined);
 const log = (line: string): void => void process.stderr.write(`${line}\n`);
 let divertedLog: typeof log | undefined;
 
-// The backends' warnings are for the user, so they look like the command's own. Node prints all
-// others, and has no listener with --no-warnings.
-for (const listener of process.listeners("warning")) {
-  process.off("warning", listener);
-  process.on("warning", (warning: NodeJS.ErrnoException) => {
-    if (warning.code?.startsWith("ENGENHO_") === true)
-      (divertedLog ?? log)(`warning: ${visible(warning.message)}`);
-    else if (divertedLog === undefined) listener(warning);
-  });
-}
+// The backends' warnings are for the user, so they look like the command's own, and --no-warnings
+// does not hide them. Node prints all others, and has no listener with that flag.
+const nodeListeners = process.listeners("warning");
+process.removeAllListeners("warning");
+process.on("warning", (warning: NodeJS.ErrnoException) => {
+  if (warning.code?.startsWith("ENGENHO_") === true)
+    (divertedLog ?? log)(`warning: ${visible(warning.message)}`);
+  else if (divertedLog === undefined) for (const listener of nodeListeners) listener(warning);
+});
 
 function untilInterrupted(): Promise<void> {
   onFirstSignal(process, () => ended.resolve());

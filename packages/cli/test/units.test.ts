@@ -29,7 +29,9 @@ afterAll(() => machine?.close());
 
 function engenho(...words: readonly string[]) {
   const command = [process.execPath, ...binFlags, engenhoBin];
-  return machine.run("env", "--chdir=/tmp", "ENGENHO_STORE=systemd:", ...command, ...words);
+  // Many users hide Node's own warnings, which must not hide the command's.
+  const variables = ["ENGENHO_STORE=systemd:", "NODE_NO_WARNINGS=1"];
+  return machine.run("env", "--chdir=/tmp", ...variables, ...command, ...words);
 }
 
 function writeFiles(files: Readonly<Record<string, string>>): void {
