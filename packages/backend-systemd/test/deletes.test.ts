@@ -291,6 +291,16 @@ describe.skipIf(problem !== undefined)("the delete of an active unit", () => {
     expect(await namedBy(() => store.restore(encodeSnapshot([])))).toEqual([]);
   });
 
+  test("does not name a slice that systemd has created", async () => {
+    const store = await open();
+    const { ref } = await store.apply("json", unit("Slice", "batch", { Slice: {} }));
+    const Service = { ...sleeps.Service, Slice: "batch-low.slice" };
+    await store.apply("json", unit("Service", "low", { Service, ...enabled }));
+    await machine.expectActive("low");
+    expect(await namedBy(() => store.delete(ref))).toEqual([]);
+    expect(await settledStateOf("batch-low.slice")).toBe("inactive");
+  });
+
   test("names a unit that is starting, and none that is stopping anyway or is spared", async () => {
     const waits = "/bin/sh -c 'until test -e /run/go-on; do sleep 0.05; done'";
     await startForeign("leaving.service", `${runs}ExecStop=${waits}\n`);

@@ -64,8 +64,8 @@ async function queueStop(name: string, { files, manager }: StopParts): Promise<b
   // A restore deletes several units at once, and each keeps its file until it has stopped.
   const isForeign = (unit: string): boolean =>
     [unit, instancePath(unit), templateOf(unit)].every((path) => files.read(path) === undefined);
-  // A target runs nothing.
-  const named = (others ?? []).filter((unit) => !unit.endsWith(".target") && isForeign(unit));
+  // Targets and slices run nothing themselves.
+  const named = (others ?? []).filter((unit) => !/\.(target|slice)$/.test(unit) && isForeign(unit));
   if (named.length > 0) {
     process.emitWarning(
       `${name}: its delete also stops units that are not this store's: ${named.toSorted().join(", ")}`,
