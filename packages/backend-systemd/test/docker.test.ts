@@ -66,6 +66,7 @@ describe.skipIf(problem !== undefined)("with docker, a pod", () => {
       args: [text],
       livenessProbe,
       readinessProbe,
+      envFrom: [{ configMapRef: { name: "settings", optional: true } }],
     });
     const spec = { terminationGracePeriodSeconds: 0, containers: [printer] };
     const { ref } = await store.apply("json", manifestOf("Pod", "printer", { spec }));
@@ -74,12 +75,17 @@ describe.skipIf(problem !== undefined)("with docker, a pod", () => {
     await expect.poll(() => readLogs(store, ref)).toBe(text);
     await store.close();
 
-    // A colleague leaves out the runtime.
+    // A colleague leaves out the runtime, and an administrator has edited the unit.
+    await run("echo '# note' >>/etc/systemd/system/default_printer.service");
     await using other = await createSupervisedBackend({ root: own.root, stopTimeoutMs: 60_000 });
     const notRun = { "default_printer.service": expect.stringContaining("runtime=docker") };
     expect(other.diagnostics()).toMatchObject({ notRun });
-    for (const metadata of [{}, { labels: { a: "b" } }]) {
-      const applied = other.apply("json", manifestOf("Pod", "printer", { spec }, metadata));
+    for (const manifest of [
+      manifestOf("Pod", "printer", { spec }),
+      manifestOf("Pod", "printer", { spec }, { labels: { a: "b" } }),
+      manifestOf("ConfigMap", "settings", { data: { a: "b" } }),
+    ]) {
+      const applied = other.apply("json", manifest);
       await expect(applied).rejects.toMatchObject({ code: "conflict", outcome: "none" });
     }
     await other.delete(ref);

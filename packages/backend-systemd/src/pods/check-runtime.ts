@@ -12,12 +12,12 @@ import { isMarkedForDeletion, type Pod, sandboxUnitName } from "./pod.ts";
  */
 export function checkRuntime(pod: Pod, files: UnitFiles): void {
   const sandbox = files.read(sandboxUnitName(pod.name));
-  if (sandbox?.isIntact !== true || isMarkedForDeletion(pod)) return;
-  const installed = /^After=.* docker\.service$/m.test(sandbox.text) ? "docker" : "podman";
+  if (sandbox === undefined || isMarkedForDeletion(pod)) return;
+  const installed = /^Wants=.* docker\.service\b/m.test(sandbox.text) ? "docker" : "podman";
   if (installed === pod.context.runtime.name) return;
   throw new BackendError(
     "conflict",
-    `the Pod runs with ${installed}: open the store with that runtime (in an address: ?runtime=${installed})`,
+    `the Pod ${pod.ref.namespace}/${pod.ref.name} runs with ${installed}: open the store with that runtime (in an address: ?runtime=${installed})`,
     { outcome: "none" },
   );
 }

@@ -101,6 +101,7 @@ export class PodSupervisor implements Supervisor {
     checkNamespace(entry.ref, dnsLabel);
     if (entry.ref.kind !== "Pod") {
       readConfiguration(entry);
+      for (const { pod } of this.#dependentsOf(entry.ref)) checkRuntime(pod, this.#parts.files);
       return [];
     }
     const pod = readPod(entry, this.#context);
@@ -268,11 +269,14 @@ export class PodSupervisor implements Supervisor {
   }
 
   #refreshDependents(ref: ResourceRef): Promise<void> {
+    return inBatches(this.#dependentsOf(ref), (tracked) => this.#refresh(tracked));
+  }
+
+  #dependentsOf(ref: ResourceRef): readonly TrackedPod[] {
     const key = referenceKey(ref);
-    const dependents = [...this.#pods.values()].filter(
+    return [...this.#pods.values()].filter(
       ({ dependencies, deletion }) => deletion === undefined && dependencies.has(key),
     );
-    return inBatches(dependents, (tracked) => this.#refresh(tracked));
   }
 
   /**
