@@ -146,7 +146,9 @@ const projects: readonly TestProjectInlineConfiguration[] = [
     // Only the host's release has docker.
     exclude: ["test/docker.test.ts"],
   }),
-  onCurrentSystemd("packages/cli", { include: ["test/units.test.ts"] }),
+  onCurrentSystemd("packages/cli", {
+    include: [isSoak ? "test/{units,restored-pods}.test.ts" : "test/units.test.ts"],
+  }),
   project("packages/cli", { isolate: false }),
   project("packages/backend-kube", {
     env: unsynced,
