@@ -73,10 +73,15 @@ describe.skipIf(problem !== undefined)("with docker, a pod", () => {
     const status = { containerStatuses: [{ ready: true, restartCount: 0 }] };
     await expect.poll(() => store.live?.(ref)).toMatchObject({ object: { status } });
     await expect.poll(() => readLogs(store, ref)).toBe(text);
+
+    // An administrator's edits neither cause a refusal nor prevent one.
+    const unitFile = "/etc/systemd/system/default_printer.service";
+    await run(`cp ${unitFile} /tmp/unit; sed -i 's/ docker.service//' ${unitFile}`);
+    await store.apply("json", manifestOf("ConfigMap", "settings", { data: { a: "first" } }));
+    await run(`cp /tmp/unit ${unitFile}; echo '# note' >>${unitFile}`);
     await store.close();
 
-    // A colleague leaves out the runtime, and an administrator has edited the unit.
-    await run("echo '# note' >>/etc/systemd/system/default_printer.service");
+    // A colleague leaves out the runtime.
     await using other = await createSupervisedBackend({ root: own.root, stopTimeoutMs: 60_000 });
     const notRun = { "default_printer.service": expect.stringContaining("runtime=docker") };
     expect(other.diagnostics()).toMatchObject({ notRun });
