@@ -76,9 +76,8 @@ describe.skipIf(problem !== undefined)("with docker, a pod", () => {
 
     // An administrator's edits neither cause a refusal nor prevent one.
     const unitFile = "/etc/systemd/system/default_printer.service";
-    await run(`cp ${unitFile} /tmp/unit; sed -i 's/ docker.service//' ${unitFile}`);
+    await run(`sed -i 's/ docker.service//' ${unitFile}`);
     await store.apply("json", manifestOf("ConfigMap", "settings", { data: { a: "first" } }));
-    await run(`cp /tmp/unit ${unitFile}; echo '# note' >>${unitFile}`);
     await store.close();
 
     // A colleague leaves out the runtime.

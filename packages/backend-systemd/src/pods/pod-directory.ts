@@ -130,11 +130,6 @@ export class PodDirectory {
     await replaceFile(this.#pathOf("spec.json"), json);
   }
 
-  /** The container runtime that the Pod's script calls, if it has been written. */
-  runtime(): string | undefined {
-    return /^runtime='(\w+)'$/m.exec(this.#read("../_run/pod.conf") ?? "")?.[1];
-  }
-
   /** Whether the Pod was stopped because its manifest was marked for deletion. */
   wasTerminated(): boolean {
     return this.#has("terminated");

@@ -101,12 +101,12 @@ export class PodSupervisor implements Supervisor {
     checkNamespace(entry.ref, dnsLabel);
     if (entry.ref.kind !== "Pod") {
       readConfiguration(entry);
-      for (const { pod } of this.#dependentsOf(entry.ref)) checkRuntime(pod, this.#parts);
+      for (const { pod } of this.#dependentsOf(entry.ref)) checkRuntime(pod, this.#parts.files);
       return [];
     }
     const pod = readPod(entry, this.#context);
     this.#runner.checkOwnership(pod);
-    checkRuntime(pod, this.#parts);
+    checkRuntime(pod, this.#parts.files);
     // If a bundler has left out the script's files, this fails before the Pod is stored.
     podScript();
     await Promise.all(renderUnits(pod).map((unit) => this.#parts.validator.validate(unit)));
@@ -254,7 +254,7 @@ export class PodSupervisor implements Supervisor {
       // the meantime.
       if (this.#pods.get(pod.name) !== tracked || tracked.deletion !== undefined) return [];
       const files = this.#render(tracked);
-      checkRuntime(pod, this.#parts);
+      checkRuntime(pod, this.#parts.files);
       const notRun = await this.#runner.run(pod, files, occasion);
       if (notRun === undefined) this.#notRun.delete(pod.name);
       else this.#notRun.set(pod.name, notRun);
