@@ -1,5 +1,6 @@
 /** What the tests inherit from the user's shell. */
 
+import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { testEnvironment } from "../../tools/run/test-environment.mjs";
@@ -34,6 +35,15 @@ test("tests see the seed, the size and the testbed's documented variables", () =
   const shell = Object.fromEntries(names.map((name) => [name, "1"]));
   expect(names).toContain("ENGENHO_ETCD");
   expect(inTests(shell, false)).toMatchObject(shell);
+});
+
+test("`SOAK=true` alone has the seed 1", () => {
+  const config = new URL("../../vitest.config.ts", import.meta.url);
+  const script = `const { test } = (await import("${config.href}")).default;
+    console.log(test.projects[0].test.env.SEED);`;
+  const env = { ...process.env, SOAK: "true", SEED: undefined };
+  const printed = execFileSync(process.execPath, ["--input-type=module", "-e", script], { env });
+  expect(String(printed)).toBe("1\n");
 });
 
 test("only a run that installs has the proxy, and not for its own servers", () => {
