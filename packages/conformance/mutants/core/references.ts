@@ -34,6 +34,16 @@ export const referenceMutants: readonly Mutant[] = [
     make: inMemory(mapping((ref) => ({ ...ref, name: ref.name.replaceAll(/%2f/gi, "/") }))),
   },
   {
+    id: "long-names-lose-control",
+    title: "drops control characters from long names, and keeps them in short ones",
+    breaks: ["CORE-030"],
+    make: inMemory(
+      mapping((ref) =>
+        ref.name.length < 64 ? ref : { ...ref, name: ref.name.replaceAll(/\p{Cc}/gu, "") },
+      ),
+    ),
+  },
+  {
     id: "names-lose-proto",
     title: "cannot store the name __proto__",
     breaks: ["CORE-030"],

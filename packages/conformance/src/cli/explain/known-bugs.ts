@@ -31,7 +31,7 @@ export const knownBugs: Readonly<Record<string, readonly string[]>> = {
   "CORE-027": ["leaves a connection open when its load fails","takes an error in the middle of a result for the end of the rows","takes any error of an object's download for a missing object","reads the body of an error reply as a page without rows","takes a query that the connection interrupted for an empty result"],
   "CORE-028": ["adds its abort listener after an await, and so misses an early abort"],
   "CORE-029": ["resolves a relative path from the working directory","puts base in front of an absolute path too","calls a store private that outlives its handle","creates a missing store for every command","does not look for the store in a read-only open","does not pass on defaultNamespace","finds no store without create","finds no store in a read-only open"],
-  "CORE-030": ["folds the case of names","normalises names to composed characters","URL-decodes names, so that a/b and a%2Fb collide","cannot store the name __proto__","keeps keys in a column of 512 characters"],
+  "CORE-030": ["folds the case of names","normalises names to composed characters","URL-decodes names, so that a/b and a%2Fb collide","drops control characters from long names, and keeps them in short ones","cannot store the name __proto__","keeps keys in a column of 512 characters"],
   "CORE-031": ["reads the namespace _cluster as no namespace"],
   "CORE-032": ["folds the case of kinds"],
   "CORE-033": ["folds the case of names","normalises names to composed characters","labels every payload without a format as YAML"],
