@@ -63,6 +63,7 @@ const namesByFolder: Readonly<Record<string, readonly string[]>> = {
     "first-failure",
     "front-ends",
     "handle-limit",
+    "hashed-keys",
     "in-memory",
     "init",
     "init-starts",
