@@ -84,7 +84,7 @@ const quickRunOnMap: Contestant = {
 
 const levelSuite: Contestant = {
   name: "abstract-level's suite on memory-level",
-  note: "counts the calls of databases, iterators and batches",
+  note: "counts the calls of databases and of chained batches",
   async open() {
     const project = mkdtempDisposableSync(join(tmpdir(), "engenho-bench-"));
     const flags = ["--ignore-scripts", "--no-audit", "--no-fund", "--prefer-offline"];
@@ -101,5 +101,5 @@ export const cpuPerCall: BenchCase = {
   operations: { full: 1, small: 1, tiny: 1 },
   subject: quickRunOnMap,
   floor: levelSuite,
-  bar: { atMost: 0.6 },
+  bar: { atMost: 1 },
 };

@@ -15,13 +15,14 @@ requireThere("abstract-level/test")({
   factory: (/** @type {object} */ options) => new MemoryLevel(options),
 });
 
-/** Counts the calls of public methods, except those that another one makes at once. */
+/**
+ * Counts the calls of public methods, except those that another one makes at once. An iterator
+ * counts once, whatever its steps, as a watch does in our suite.
+ */
 function countCalls() {
   const level = requireThere("abstract-level");
-  const common = Object.getPrototypeOf(level.AbstractIterator.prototype);
-  const classes = [level.AbstractLevel.prototype, level.AbstractChainedBatch.prototype, common];
-  const verbs =
-    /^(?:open|close|get.*|has.*|put|del|batch|clear|iterator|keys|values|nextv?|all|seek|write)$/;
+  const classes = [level.AbstractLevel.prototype, level.AbstractChainedBatch.prototype];
+  const verbs = /^(?:open|close|get.*|has.*|put|del|batch|clear|iterator|keys|values|write)$/;
   let calls = 0;
   let depth = 0;
   for (const prototype of classes) {
