@@ -71,6 +71,8 @@ describe("documents that are empty do not count", () => {
       `---\n# Source: none.yaml\n---\n# Source: a.yaml\n${header}`,
     ],
     ["an end mark", `${header}...\n`],
+    ["an end mark before the first separator", `...\n---\n${header}`],
+    ["several end marks and comments before it", `# a\n... # b\n...\n# c\n---\n${header}`],
   ])("%s", (_name, source) => {
     expect(k8sYaml.reference(encode(source))).toEqual({ kind: "ConfigMap", name: "a" });
   });
@@ -94,6 +96,7 @@ const refusals: readonly (readonly [name: string, source: string, reason: string
     `${header}data:\n  a: 1\n  b: 2\n  "a": 3\n`,
     'line 7, column 3: duplicate key "a"',
   ],
+  ["a first document after ... without ---", `...\n${header}`, "expected --- to start"],
   ["equal keys in braces", `${header}data: {a: 1, a: 2}`, 'line 4, column 14: duplicate key "a"'],
   ["a merged number key that collides with a string key", '{"1": a, <<: {1: b}}', "colliding keys"],
   [
