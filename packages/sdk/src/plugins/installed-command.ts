@@ -5,13 +5,24 @@ import { otherRuntime } from "./runtime.ts";
 
 /** Package managers set it for the commands that they start. */
 const starter = process.env["npm_config_user_agent"];
-const isInstalledByPnpm = import.meta.url.includes("/node_modules/.pnpm/");
+
+/** Whether this file is in a virtual store of pnpm, or in a flat tree that pnpm has written. */
+function isInstalledByPnpm(): boolean {
+  const { url } = import.meta;
+  // The project's virtual store, or the global one, which has a folder for each hash.
+  if (/\/node_modules\/\.pnpm\/|\/links\/.+\/[0-9a-f]{64}\//.test(url)) return true;
+  const tree = /^.*?\/node_modules\//.exec(url)?.[0];
+  if (tree === undefined) return false;
+  // Each manager leaves a record in the tree, and npm does not delete pnpm's when it takes over.
+  const has = (record: string): boolean => existsSync(new URL(record, tree));
+  return has(".modules.yaml") && !has(".package-lock.json");
+}
 
 /**
  * Both signs are needed. An image may have pnpm's tree without pnpm, and a command that npm has
  * installed may inherit the variable.
  */
-export const usesPnpm: boolean = isInstalledByPnpm && starter?.startsWith("pnpm/") === true;
+export const usesPnpm: boolean = starter?.startsWith("pnpm/") === true && isInstalledByPnpm();
 
 /**
  * What a user types to start an installed command. npx refuses a project that `pnpm init` has made.
@@ -19,9 +30,10 @@ export const usesPnpm: boolean = isInstalledByPnpm && starter?.startsWith("pnpm/
  */
 export function installedCommand(name: string): string {
   if (otherRuntime !== undefined) return otherRuntime.command(name);
+  // This comes first, because pnpm has a Plug'n'Play mode too.
+  if (usesPnpm) return `pnpm exec ${name}`;
   // Without `exec`, Yarn prefers a script of that name, which adds its own arguments.
   if ("pnp" in process.versions) return `yarn exec ${name}`;
-  if (usesPnpm) return `pnpm exec ${name}`;
   const path = `node_modules/.bin/${name}`;
-  return isInstalledByPnpm && starter === undefined && existsSync(path) ? path : `npx ${name}`;
+  return starter === undefined && isInstalledByPnpm() && existsSync(path) ? path : `npx ${name}`;
 }
