@@ -1,7 +1,7 @@
 /** Which edits of a real checkout outdate which pieces of the soak. */
 
-import { execFileSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { execFileSync, spawnSync } from "node:child_process";
+import { mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
@@ -50,8 +50,10 @@ test.each([
   ["packages/conformance/mutants/a.ts", startingWith("tests", "mutants", "libraries", "faults")],
   ["packages/backend-raft/src/a.ts", startingWith("tests", "faults")],
   ["packages/cli/package.json", startingWith("tests")],
-  ["examples/redis/src/a.ts", startingWith("tests")],
-  ["tools/libraries/drivers/a.ts", startingWith("libraries")],
+  ["tools/bundle/a.ts", startingWith("tests")],
+  ["tools/tests/long-files.ts", startingWith("tests")],
+  ["tools/libraries/drivers/a.ts", startingWith("tests", "libraries")],
+  ["packages/sdk/test/hostile/a.ts", ["fuzz"]],
   [testFile, [`tests-${shardOf(testFile, startingWith("tests").length)}`]],
   ["packages/sdk/test/support/a.ts", []],
   ["packages/sdk/CHANGELOG.md", []],
@@ -65,10 +67,27 @@ test("a deleted file outdates its pieces before that is committed", () => {
   expect(outdatedBy(() => rmSync(join(checkout, "packages/sdk/src/index.ts")))).toEqual(all);
 });
 
+test("a renamed file outdates its pieces", () => {
+  const source = join(checkout, "packages/sdk/src");
+  expect(outdatedBy(() => renameSync(`${source}/index.ts`, `${source}/main.ts`))).toEqual(all);
+});
+
+test("the command gives status 1 if the sources are edited while a piece runs", () => {
+  const main = join(import.meta.dirname, "../../tools/soak/main.ts");
+  const fuzzWith = (script: string) => {
+    writeFileSync(join(checkout, "package.json"), JSON.stringify({ scripts: { fuzz: script } }));
+    return spawnSync(process.execPath, [main, "fuzz"], { cwd: checkout, encoding: "utf8" });
+  };
+  expect(fuzzWith("true").status).toBe(0);
+  expect(fuzzWith("echo >> packages/sdk/src/index.ts")).toMatchObject({
+    status: 1,
+    stdout: expect.stringMatching(/fuzz +outdated +\w+-dirty/),
+  });
+});
+
 test("committing an edit outdates nothing", () => {
   const first = commitOf(checkout);
-  write("packages/sdk/src/index.ts", "second");
-  write("packages/sdk/src/added.ts", "second");
+  write("packages/sdk/src/new.ts", "second");
   expect(commitOf(checkout)).toBe(`${first}-dirty`);
   expect(outdatedBy(commit)).toEqual([]);
   expect(commitOf(checkout)).not.toContain(first);
