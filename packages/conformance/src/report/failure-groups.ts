@@ -35,7 +35,7 @@ export function groupFailures(results: readonly RequirementReport[]): FailureGro
     failed,
     (each) => `${each.failureKind === "leak" || decides(each)} ${rootCauseOf(each, failed)}`,
   );
-  return ledByExplanations([...groups.values()].map((each) => groupOf(each, results)));
+  return ledByExplanations([...groups.values()].map((each) => groupOf(each, failed, results)));
 }
 
 /** Joins the groups that one mistake of the author explains, and puts those first. */
@@ -92,6 +92,7 @@ function rootOf(
 /** Leads with the violated requirement, or else with the clearest check that found the cause. */
 function groupOf(
   members: readonly RequirementReport[],
+  failed: readonly RequirementReport[],
   results: readonly RequirementReport[],
 ): FailureGroup {
   const clearest = members[0] as RequirementReport;
@@ -104,7 +105,7 @@ function groupOf(
   // A failure of `close` is unrelated to its requirement's sentence.
   if (clearest.failureKind === "close")
     return ledBy(clearest, members.length <= fewChecks ? clearest : undefined);
-  const roots = members.filter((each) => rootOf(each, members) === each);
+  const roots = members.filter((each) => rootOf(each, failed) === each);
   const cited = roots.find(({ id }) => members.some((each) => each.violates === id));
   const violates = cited?.id ?? roots[0]?.violates;
   const violated = decides(clearest) ? requirements.find(({ id }) => id === violates) : undefined;
