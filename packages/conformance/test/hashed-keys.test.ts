@@ -11,51 +11,44 @@ import {
   type ResourceRef,
   type StoredEntry,
 } from "@engenho/sdk";
-import { assert, describe, expect, test } from "vitest";
+import { assert, expect, test } from "vitest";
 import { requirements, type Subject } from "../src/index.ts";
-import { groupFailures } from "../src/report/failure-groups.ts";
 import { runAll } from "./support/fake-backend.ts";
 import { runHere } from "./support/run-command.ts";
 
 type Values = Map<string, Buffer>;
 
 interface Variant {
-  /** A longer key is hashed. With 0, the driver follows the advice for that case too. */
-  readonly maxKeyLength: number;
-  readonly cut: (value: Buffer) => Buffer;
-  readonly lacksPlaces?: boolean;
+  /** Short keys get a hash too, so that the suite damages hashed ones. */
+  readonly hashesAll: boolean;
+  readonly lacks?: "isPlaceOf" | "replaceAll";
 }
 
-const half = (value: Buffer) => value.subarray(0, value.length / 2);
-const first20Bytes = (value: Buffer) => value.subarray(0, 20);
+const keptLength = 64;
 
-function keyOf({ kind, namespace, name }: ResourceRef, { maxKeyLength }: Variant): string {
-  const key = JSON.stringify([kind, namespace ?? null, name]);
-  return key.length <= maxKeyLength ? key : hash("sha256", key);
+function keyOf({ kind, namespace = "", name }: ResourceRef, { hashesAll }: Variant): string {
+  const key = [kind, namespace, name].map((field) => encodeURIComponent(field)).join("/");
+  if (key.length <= keptLength && !hashesAll) return key;
+  return `${key.slice(0, keptLength)}#${hash("sha256", key)}`;
 }
 
 function valueOf({ ref, revision, envelope }: StoredEntry): Buffer {
-  const header = JSON.stringify([ref.name, ref.kind, ref.namespace, revision]);
-  return Buffer.concat([Buffer.from(`${header}\n`), envelope]);
+  return Buffer.concat([Buffer.from(`${JSON.stringify({ ref, revision })}\n`), envelope]);
 }
 
 function entryOf(value: Buffer): LoadedEntry {
   const end = value.indexOf("\n");
-  const [name, kind, namespace, revision] = JSON.parse(value.toString("utf8", 0, end));
-  const ref = { kind, name, namespace: namespace ?? undefined };
-  return { ref, revision, envelope: value.subarray(end + 1) };
+  return { ...JSON.parse(value.toString("utf8", 0, end)), envelope: value.subarray(end + 1) };
 }
 
-function damageAt(key: string, value: Buffer, variant: Variant): DamagedEntry {
-  const reason = "its header is cut";
-  if (key.startsWith("[")) {
-    const [kind, namespace, name] = JSON.parse(key);
-    return { where: key, reason, known: { kind, namespace, name } };
-  }
-  const where = `${key} (${value.toString().split('"')[1]})`;
-  if (variant.lacksPlaces) return { where, reason, known: {} };
+function damageAt(key: string, variant: Variant): DamagedEntry {
+  const wholeFields = key.split("/").filter((field) => !field.includes("#"));
+  const [kind, namespace, name] = wholeFields.map((field) => decodeURIComponent(field));
+  const known = { kind, namespace: namespace === "" ? null : namespace, name };
+  const damaged = { where: key, reason: "its header is cut", known };
+  if (name !== undefined || variant.lacks === "isPlaceOf") return damaged;
   const hasKey = (ref: ResourceRef) => keyOf(ref, variant) === key;
-  return { where, reason, known: {}, mayBe: hasKey, isPlaceOf: hasKey };
+  return { ...damaged, mayBe: hasKey, isPlaceOf: hasKey };
 }
 
 function openOn(values: Values, variant: Variant, unlock = () => {}) {
@@ -66,7 +59,7 @@ function openOn(values: Values, variant: Variant, unlock = () => {}) {
       const damaged: DamagedEntry[] = [];
       for (const [key, value] of values) {
         if (value.includes("\n")) entries.push(entryOf(value));
-        else damaged.push(damageAt(key, value, variant));
+        else damaged.push(damageAt(key, variant));
       }
       return { entries, damaged };
     },
@@ -78,7 +71,7 @@ function openOn(values: Values, variant: Variant, unlock = () => {}) {
     values.clear();
     for (const entry of entries) set(entry);
   };
-  return createBackend(variant.maxKeyLength === 0 ? { ...driver, replaceAll } : driver, {
+  return createBackend(variant.lacks === "replaceAll" ? driver : { ...driver, replaceAll }, {
     name: "hashed",
     capabilities: { durability: "process", sharing: "exclusive" },
   });
@@ -108,55 +101,48 @@ function subjectOf(variant: Variant): Subject {
         const key = keyOf(ref, variant);
         const value = values?.get(key);
         assert(values && value);
-        values.set(key, variant.cut(value));
+        values.set(key, value.subarray(0, 20));
       },
     },
   };
 }
 
-async function resultsOf(variant: Variant) {
+async function failuresOf(variant: Variant) {
   const filter = process.env["SOAK"] === "true" ? undefined : "/^DUR-|^CORE-03/";
   const options = { filter, seed: Number(process.env["SEED"]), thoroughSeconds: 0.3, full: false };
   const report = await runAll(requirements, subjectOf(variant), options);
   expect(report.errors).toEqual([]);
   expect(report.requirements).toContainEqual(expect.objectContaining({ id: "DUR-020" }));
-  return report.requirements;
+  const failed = report.requirements.filter(({ status }) => status !== "passed");
+  return failed.map(({ id, message }) => `${id} ${message}`);
 }
 
-describe.each([
-  { kept: "half", cut: half, loses: [] },
-  // Without the header, nothing tells the kind. DUR-015 is a SHOULD.
-  { kept: "20 bytes", cut: first20Bytes, loses: ["DUR-015"] },
-])("with a `truncate` that keeps $kept", ({ cut, loses }) => {
-  test("a driver that hashes only long keys passes", async () => {
-    const results = await resultsOf({ maxKeyLength: 64, cut });
-    expect(results.filter(({ status }) => status !== "passed")).toEqual([]);
-  });
+test.each([false, true])(
+  "a driver that follows the manual passes: hashesAll %s",
+  async (hashesAll) => {
+    expect(await failuresOf({ hashesAll })).toEqual([]);
+  },
+);
 
-  test("a driver that hashes every key passes every MUST", async () => {
-    const results = await resultsOf({ maxKeyLength: 0, cut });
-    expect(results.filter(({ status }) => status !== "passed")).toMatchObject(
-      loses.map((id) => ({ id, level: "SHOULD" })),
-    );
-  });
+test.for([
+  { lacks: "isPlaceOf", ids: ["DUR-012", "DUR-016", "DUR-017", "DUR-019"] },
+  { lacks: "replaceAll", ids: ["DUR-020"] },
+] as const)("a driver without $lacks fails, and `explain` names it", async ({ lacks, ids }) => {
+  const failures = await failuresOf({ hashesAll: true, lacks });
+  for (const id of ids) {
+    expect(failures).toContainEqual(expect.stringContaining(id));
+    expect((await runHere(["explain", id])).stdout).toContain(lacks);
+  }
 });
 
 // The suite damages only resources with short names.
 test("an apply repairs the damaged value of a long key", async () => {
-  const variant = { maxKeyLength: 64, cut: first20Bytes };
+  const variant = { hashesAll: false };
   const ref = { kind: "ConfigMap", name: "a".repeat(100) };
-  const values: Values = new Map([[keyOf(ref, variant), Buffer.from('["aaaa')]]);
+  const values: Values = new Map([[keyOf(ref, variant), Buffer.from("{")]]);
   await using store = await openOn(values, variant);
   await expect(store.list("ConfigMap", undefined, "native")).rejects.toThrow("[corrupt]");
   const payload = new TextEncoder().encode(JSON.stringify({ kind: ref.kind, metadata: ref }));
   await store.apply("native", encodeEnvelope({ ref, format: "json", payload }));
   expect((await store.list("ConfigMap", undefined, "native")).items).toHaveLength(1);
-});
-
-test("a driver without `isPlaceOf` is told of it, and its SHOULD has its own heading", async () => {
-  const results = await resultsOf({ maxKeyLength: 0, cut: first20Bytes, lacksPlaces: true });
-  const headlines = groupFailures(results).map(({ headline }) => headline?.id);
-  expect(headlines).toEqual([expect.stringMatching(/^DUR-01[67]$/), "DUR-015"]);
-  for (const id of ["DUR-012", "DUR-016", "DUR-017", "DUR-019"])
-    expect((await runHere(["explain", id])).stdout).toContain("isPlaceOf");
 });

@@ -57,7 +57,7 @@ export const durabilityRequirements: readonly Requirement[] = [
     title:
       "A durable store keeps references that are not valid file names or database identifiers when it is closed and reopened.",
     why: "A reference can work in memory and still be lost because of the name that it gets in storage.",
-    fix: "Encode the reference reversibly in the stored object's name. Hash only names that are then too long, and store the reference in the value.",
+    fix: "Encode the reference reversibly in the stored object's name. If that is too long, keep its start and append its hash. Store the reference in the value.",
     appliesTo: allOf(isDurable, acceptsAnything("native")),
     cost: "slow",
     reliesOn: ["CORE-100", "CORE-118"],

@@ -29,8 +29,9 @@ export function createMyBackendDriver(system: MyBackendSystem): Driver {
     /**
      * Returns all entries in any order, as an iterable or an async iterable. Called when the
      * backend opens. List entries that cannot be read in `damaged`, and the rest of the store still
-     * works. Put what the key tells of such an entry's reference in `known`. If the key is a hash,
-     * set `mayBe` and `isPlaceOf` to `(ref) => keyOf(ref) === key`, or no write repairs the entry.
+     * works. Take their `where` and `known` from the key, because the value may be a Secret. If the
+     * key has a hash, set `mayBe` and `isPlaceOf` to `(ref) => keyOf(ref) === key` and keep
+     * `replaceAll`, so that a write or a restore repairs the entry.
      * Cast a stored revision with `as Revision`; an entry without one gets a new one.
      * On a server, set a timeout in your client. The SDK has none for this call.
      */
@@ -39,9 +40,9 @@ export function createMyBackendDriver(system: MyBackendSystem): Driver {
     /**
      * Creates or replaces one entry atomically, and resolves only when it is as durable as you
      * declare. `referenceKey(ref)` is unique per reference. If your system restricts keys (length,
-     * case, slashes), encode it reversibly, and hash only the keys that are then too long. Store
-     * the reference next to the envelope. If other processes write too, enforce the precondition in
-     * the second parameter.
+     * case, slashes), encode it reversibly. If that is too long, keep its start and append its
+     * hash. Store the reference next to the envelope. If other processes write too, enforce the
+     * precondition in the second parameter.
      */
     put: async (entry) => {
       system.set(referenceKey(entry.ref), entry);
