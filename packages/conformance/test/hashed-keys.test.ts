@@ -141,6 +141,7 @@ test("an apply repairs the damaged value of a long key", async () => {
   const ref = { kind: "ConfigMap", name: "a".repeat(100) };
   const values: Values = new Map([[keyOf(ref, variant), Buffer.from("{")]]);
   await using store = await openOn(values, variant);
+  await expect(store.get(ref, "native")).rejects.toThrow("[corrupt]");
   await expect(store.list("ConfigMap", undefined, "native")).rejects.toThrow("[corrupt]");
   const payload = new TextEncoder().encode(JSON.stringify({ kind: ref.kind, metadata: ref }));
   await store.apply("native", encodeEnvelope({ ref, format: "json", payload }));

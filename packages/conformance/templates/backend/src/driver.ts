@@ -30,8 +30,9 @@ export function createMyBackendDriver(system: MyBackendSystem): Driver {
      * Returns all entries in any order, as an iterable or an async iterable. Called when the
      * backend opens. List entries that cannot be read in `damaged`, and the rest of the store still
      * works. Take their `where` and `known` from the key, because the value may be a Secret. If the
-     * key has a hash, set `mayBe` and `isPlaceOf` to `(ref) => keyOf(ref) === key` and keep
-     * `replaceAll`, so that a write or a restore repairs the entry.
+     * key has a hash, omit any field that is cut. Then set `mayBe` and `isPlaceOf` to
+     * `(ref) => keyOf(ref) === key`, and keep `replaceAll`, so that a write or a restore repairs
+     * the entry.
      * Cast a stored revision with `as Revision`; an entry without one gets a new one.
      * On a server, set a timeout in your client. The SDK has none for this call.
      */
