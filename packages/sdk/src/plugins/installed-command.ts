@@ -9,10 +9,12 @@ const starter = process.env["npm_config_user_agent"];
 /** Whether this file is in a virtual store of pnpm, or in a flat tree that pnpm has written. */
 function isInstalledByPnpm(): boolean {
   const { url } = import.meta;
-  // The project's virtual store, or the global one, which has a folder for each hash.
-  if (/\/node_modules\/\.pnpm\/|\/links\/.+\/[0-9a-f]{64}\//.test(url)) return true;
-  const tree = /^.*?\/node_modules\//.exec(url)?.[0];
-  if (tree === undefined) return false;
+  if (url.includes("/node_modules/.pnpm/")) return true;
+  // The global virtual store has a folder for each hash.
+  if (url.includes("/links/") && /\/[0-9a-f]{64}\//.test(url)) return true;
+  const end = url.indexOf("/node_modules/");
+  if (end < 0) return false;
+  const tree = `${url.slice(0, end)}/node_modules/`;
   // Each manager leaves a record in the tree, and npm does not delete pnpm's when it takes over.
   const has = (record: string): boolean => existsSync(new URL(record, tree));
   return has(".modules.yaml") && !has(".package-lock.json");
