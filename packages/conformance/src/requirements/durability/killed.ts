@@ -50,6 +50,7 @@ async function writersAreKilled(context: Context): Promise<void> {
   });
   let store: Instance = context;
   let before: State = new Map();
+  let late: readonly OwnWrite[] = [];
   for (const [round, end] of fc.sample(point, { seed, numRuns }).entries()) {
     const writes = Array.from({ length: clients }, (_, client) => ownWrites(client, round, before));
     const { acknowledged, open } = await store.killed(scriptOf(store.backend, writes, end));
@@ -61,12 +62,17 @@ async function writersAreKilled(context: Context): Promise<void> {
     const found = await stateOf(store.backend, what);
     for (const [client, own] of writes.entries()) {
       const known = acknowledged[client] ?? 0;
-      const allowed = [known, known + 1].map((length) =>
-        ownState(own.slice(0, length).reduce<State>(afterWrite, before), client),
-      );
+      const done = own.slice(0, known);
+      late = late.filter(({ name }) => done.every((write) => write.name !== name));
+      late = [...late, ...own.slice(known, known + 1)];
+      const certain = ownState(done.reduce<State>(afterWrite, before), client);
+      const ownLate = late.filter(({ name }) => isOwn(name, client));
       const whose = `writer ${client}'s resources ${what.slice(0, -1)}`;
-      assertState(ownState(found, client), allowed, whose);
+      assertState(ownState(found, client), withAnyOf(ownLate, certain), whose);
     }
+    // A busy server may still be working on a dead process's write. In a shared store, that write
+    // may take effect until the next one to its resource is acknowledged, as in CONC-005.
+    if (store.backend.capabilities.sharing !== "shared") late = [];
     before = found;
   }
   await assertStillWorks(store, `after kill ${numRuns}`);
@@ -99,8 +105,20 @@ function ownWrites(client: number, round: number, before: State): readonly OwnWr
   return writes;
 }
 
+function isOwn(name: string, client: number): boolean {
+  return name.startsWith(`w${client}-`);
+}
+
 function ownState(state: State, client: number): State {
-  return new Map([...state].filter(([name]) => name.startsWith(`w${client}-`)));
+  return new Map([...state].filter(([name]) => isOwn(name, client)));
+}
+
+/** Every state that results if each of the writes may or may not have happened. */
+function withAnyOf(writes: readonly OwnWrite[], state: State): readonly State[] {
+  return writes.reduce<readonly State[]>(
+    (states, write) => states.flatMap((each) => [each, afterWrite(each, write)]),
+    [state],
+  );
 }
 
 function scriptOf(
