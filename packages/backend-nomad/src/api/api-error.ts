@@ -14,11 +14,17 @@ export interface ApiResponse {
 }
 
 /** Why Nomad refused a request, for the cases that the backend handles in a special way. */
-export type Refusal = "index mismatch" | "unknown namespace" | "unknown region" | "type change";
+export type Refusal =
+  | "index mismatch"
+  | "namespace has jobs"
+  | "unknown namespace"
+  | "unknown region"
+  | "type change";
 
 const refusals: readonly (readonly [RegExp, Refusal])[] = [
   [/^Enforcing job modify index/, "index mismatch"],
   [/\* job ".*" is in nonexistent namespace/, "unknown namespace"],
+  [/\* namespace ".*" has non-terminal jobs/, "namespace has jobs"],
   [/^No path to region/, "unknown region"],
   [/^cannot update .*job (?:from type|to being)/, "type change"],
 ];
