@@ -9,6 +9,8 @@ import {
   invalidAddress,
   parameter,
   parseAddress,
+  referenceKey,
+  type ResourceRef,
 } from "@engenho/sdk";
 import { copyDirectory } from "@engenho/sdk/files";
 import { layoutToRead } from "./choose-layout.ts";
@@ -17,9 +19,11 @@ import { type Disk, disk } from "./disk.ts";
 import { errnoOf } from "./errno.ts";
 import { fsError } from "./fs-error.ts";
 import { metaFile } from "./internal-directories.ts";
+import { loadTree } from "./load-tree.ts";
 import { openFsBackend } from "./open-fs-backend.ts";
 import { openUnwritable } from "./open-unwritable.ts";
 import type { FsBackendOptions } from "./options.ts";
+import { inProcessReader } from "./reading/in-process-reader.ts";
 
 interface Directory {
   readonly root: string;
@@ -91,11 +95,19 @@ export const plugin: BackendPlugin = {
     },
     async truncate(address, ref) {
       const { root } = parseDirectory(address, ".");
-      const path = join(root, (await layoutToRead(root)).pathOf(ref));
+      const path = join(root, await findFile(root, ref));
       await truncate(path, Math.floor((await stat(path)).size / 2));
     },
   },
 };
+
+/** On a disk that ignores case, the path of a resource depends on what else the store holds. */
+async function findFile(root: string, ref: ResourceRef): Promise<string> {
+  const layout = await layoutToRead(root);
+  const { files } = await loadTree(root, inProcessReader(root), layout);
+  const key = referenceKey(ref);
+  return files.find((file) => referenceKey(file.ref) === key)?.path ?? layout.pathOf(ref);
+}
 
 /** A root that cannot be read is not missing, which a mix would take for a lost part. */
 async function hasStore(root: string): Promise<boolean> {

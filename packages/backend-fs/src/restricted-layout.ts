@@ -116,6 +116,9 @@ export class RestrictedLayout extends Layout {
     const segment = this.#encode(kind, segmentLimit, false);
     if (!this.#rules.foldsCase) return segment;
     const directory = this.#kinds.get(lowerCase(segment)) ?? { name: segment, owner: undefined };
+    // A kind keeps its hashed directory, or it would claim the corrupt files of the readable one.
+    if (directory.owner === undefined && this.#kinds.has(hashedSegment(kind)))
+      return hashedSegment(kind);
     this.#kinds.set(lowerCase(segment), directory);
     directory.owner ??= segment;
     return directory.owner === segment ? directory.name : hashedSegment(kind);

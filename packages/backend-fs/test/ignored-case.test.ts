@@ -13,6 +13,7 @@ import { join } from "node:path";
 import type { ResourceRef, StoreBackend } from "@engenho/sdk";
 import { expect, test } from "vitest";
 import { openFsReadOnly } from "../src/index.ts";
+import { plugin } from "../src/plugin.ts";
 import { mountFilesystem } from "./mounted-filesystem.ts";
 import { failureOf, makeDirectory, open, podRef, stateOf } from "./support.ts";
 
@@ -127,6 +128,20 @@ test("a corrupt file is reported for its resource, and an apply repairs it", asy
   store = await reopened(store, root);
   expect(store.diagnostics().counts).toMatchObject({ resources: 2, damaged: 0 });
   await store.close();
+});
+
+test("the suite's hook corrupts the resource that it is given, and no other", async ({ skip }) => {
+  const disk = await mountFilesystem("ntfs", skip);
+  for (const [index, victim] of alike.entries()) {
+    const root = join(disk, String(index));
+    const first = await open(root);
+    for (const ref of alike) await apply(first, ref);
+    await first.close();
+    await plugin.testing?.truncate?.(root, victim);
+    await using store = await open(root);
+    expect((await failureOf(store.get(victim, "json"))).code).toBe("corrupt");
+    for (const ref of alike.filter((other) => other !== victim)) await store.get(ref, "json");
+  }
 });
 
 test("a file that another program moves in is one resource, however it is spelled", async ({
