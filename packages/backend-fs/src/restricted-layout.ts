@@ -51,6 +51,8 @@ export class RestrictedLayout extends Layout {
   readonly #rules: NameRules;
   /** By their name in lower case. */
   readonly #kinds = new Map<string, KindDirectory>();
+  /** These keep their hashed directory, or they would claim the corrupt files of another kind. */
+  readonly #hashedKinds = new Set<string>();
   /**
    * Paths of files that do not belong there, such as `Web.envelope` in a store that was copied from
    * another disk. The resource that belongs there, `web`, gets a hashed name instead.
@@ -100,7 +102,12 @@ export class RestrictedLayout extends Layout {
 
   override adoptFile<File extends PlacedFile>(file: File): File {
     const path = this.spell(file.path);
-    const [readable] = this.#pathsIn(this.#claimDirectory(file.ref.kind), file.ref);
+    const { kind } = file.ref;
+    if (path.startsWith("%-") && path.startsWith(`${hashedSegment(kind)}/`)) {
+      const segment = this.#encode(kind, segmentLimit, false);
+      if (this.#kinds.get(lowerCase(segment))?.owner === undefined) this.#hashedKinds.add(kind);
+    }
+    const [readable] = this.#pathsIn(this.#claimDirectory(kind), file.ref);
     if (path !== readable) this.#occupied.add(path);
     return { ...file, path, isStray: path !== readable };
   }
@@ -115,10 +122,8 @@ export class RestrictedLayout extends Layout {
   #claimDirectory(kind: string): string {
     const segment = this.#encode(kind, segmentLimit, false);
     if (!this.#rules.foldsCase) return segment;
+    if (this.#hashedKinds.has(kind)) return hashedSegment(kind);
     const directory = this.#kinds.get(lowerCase(segment)) ?? { name: segment, owner: undefined };
-    // A kind keeps its hashed directory, or it would claim the corrupt files of the readable one.
-    if (directory.owner === undefined && this.#kinds.has(hashedSegment(kind)))
-      return hashedSegment(kind);
     this.#kinds.set(lowerCase(segment), directory);
     directory.owner ??= segment;
     return directory.owner === segment ? directory.name : hashedSegment(kind);

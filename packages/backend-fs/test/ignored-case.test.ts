@@ -27,6 +27,10 @@ const alike: readonly ResourceRef[] = [
   { kind: "Aux", namespace: "con", name: "nul.txt" },
 ];
 
+function widget(kind: string, name: string): ResourceRef {
+  return { kind, namespace: "shop", name };
+}
+
 function apply(
   store: StoreBackend,
   { kind, ...metadata }: ResourceRef,
@@ -142,6 +146,41 @@ test("the suite's hook corrupts the resource that it is given, and no other", as
     expect((await failureOf(store.get(victim, "json"))).code).toBe("corrupt");
     for (const ref of alike.filter((other) => other !== victim)) await store.get(ref, "json");
   }
+});
+
+test("a kind does not take a directory whose only file is corrupt", async ({ skip }) => {
+  const root = await mountFilesystem("ntfs", skip);
+  const first = await open(root);
+  await apply(first, widget("Widget", "web"));
+  await apply(first, widget("WIDGET", "db"));
+  await first.close();
+  truncateSync(join(root, "Widget/shop/web.envelope"), 3);
+  await using store = await open(root);
+  expect((await failureOf(store.get(widget("Widget", "web"), "json"))).code).toBe("corrupt");
+  await apply(store, widget("Widget", "web"));
+  expect(store.diagnostics().counts).toMatchObject({ resources: 2, damaged: 0 });
+});
+
+test("an apply repairs a kind that 0.10.0 wrote into both its directories", async ({ skip }) => {
+  const disk = await mountFilesystem("ntfs", skip);
+  const [root, other] = [join(disk, "store"), join(disk, "other")];
+  let store = await open(root);
+  await apply(store, widget("Widget", "gone"));
+  await apply(store, widget("WIDGET", "hashed"));
+  await store.delete(widget("Widget", "gone"));
+  await store.close();
+  store = await open(other);
+  for (const name of ["web", "db"]) await apply(store, widget("WIDGET", name));
+  await store.close();
+  cpSync(join(other, "WIDGET"), join(root, "WIDGET"), { recursive: true });
+  truncateSync(join(root, "WIDGET/shop/web.envelope"), 3);
+
+  store = await open(root);
+  expect((await failureOf(store.get(widget("Widget", "web"), "json"))).code).toBe("not_found");
+  await apply(store, widget("WIDGET", "web"));
+  store = await reopened(store, root);
+  expect(store.diagnostics().counts).toMatchObject({ resources: 3, damaged: 0 });
+  await store.close();
 });
 
 test("a file that another program moves in is one resource, however it is spelled", async ({
