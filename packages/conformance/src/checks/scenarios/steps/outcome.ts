@@ -102,6 +102,17 @@ export async function decide(
   scenario.model.write(key, next.entry, { revision: (result as ApplyResult).revision, by });
 }
 
+/** Writes the resource again, unless a read has shown the write with the unknown outcome. */
+export async function decideUnlessSeen(
+  scenario: Scenario,
+  random: Random,
+  unknown: Write,
+): Promise<void> {
+  const seen = scenario.model.present.get(referenceKey(unknown.ref))?.entry;
+  if (unknown.entry === undefined ? seen === undefined : sameBytes(seen, unknown.entry)) return;
+  await decide(scenario, unknown, scenario.change(random, unknown.ref, 0));
+}
+
 /** Waits for an interrupted write, and checks that the outcome it reports is true. */
 export async function settleWrite(
   scenario: Scenario,

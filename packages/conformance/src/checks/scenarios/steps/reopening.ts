@@ -6,6 +6,7 @@ import { restores } from "../../fixtures/snapshot-capabilities.ts";
 import type { Entry } from "../bodies.ts";
 import { withRevision } from "../conditions.ts";
 import { closeAndReopen, continueWithImage, replaceWithNewStore } from "../lifecycle.ts";
+import { refOf } from "../model.ts";
 import { needs } from "../needs.ts";
 import { awaitedLater, type Pace, pause } from "../pause.ts";
 import { plural } from "../plural.ts";
@@ -15,7 +16,7 @@ import type { Scenario, Write } from "../scenario.ts";
 import { assertCrashImage } from "../states.ts";
 import { largeStepSize, runStep, sizedStep, type Step, step } from "../step.ts";
 import { verifyCounts, verifyGet, verifyList, verifyState } from "../verify.ts";
-import { issueAll, learnOutcome, type Possible } from "./outcome.ts";
+import { decideUnlessSeen, issueAll, learnOutcome, type Possible } from "./outcome.ts";
 import { buildSnapshot, manyRefs, restoreWhileReading, takeSnapshot } from "./snapshots.ts";
 import { watchAll } from "./watches.ts";
 import { enforcing } from "../../violations.ts";
@@ -304,6 +305,7 @@ async function closeDuring(
     ),
   );
   const possible: Possible = new Map();
+  const unknown: Write[] = [];
   for (const { key, entry, call } of calls) {
     const rejected = await enforcing("CORE-006", () =>
       scenario.awaitCall("a write before close (CORE-006)", rejection(call)),
@@ -316,8 +318,12 @@ async function closeDuring(
     const before = possible.get(key) ?? [model.present.get(key)?.entry];
     const isNone = BackendError.is(rejected?.value) && rejected.value.outcome === "none";
     possible.set(key, rejected === undefined ? [entry] : isNone ? before : [...before, entry]);
+    if (rejected !== undefined && !isNone) unknown.push({ ref: refOf(key), entry });
   }
   await enforcing("CORE-006", () => learnOutcome(scenario, possible, "close (CORE-006)"));
+  // A busy server may still be working on those, and no lock keeps them out of a shared store.
+  if (scenario.capabilities.sharing === "shared")
+    for (const write of unknown) await decideUnlessSeen(scenario, random, write);
   // The model recorded only the last write of each resource, so it cannot verify a resumed watch.
   scenario.watches.forgetCursors();
 }
