@@ -102,12 +102,8 @@ export class RestrictedLayout extends Layout {
 
   override adoptFile<File extends PlacedFile>(file: File): File {
     const path = this.spell(file.path);
-    const { kind } = file.ref;
-    if (path.startsWith("%-") && path.startsWith(`${hashedSegment(kind)}/`)) {
-      const segment = this.#encode(kind, segmentLimit, false);
-      if (this.#kinds.get(lowerCase(segment))?.owner === undefined) this.#hashedKinds.add(kind);
-    }
-    const [readable] = this.#pathsIn(this.#claimDirectory(kind), file.ref);
+    const directory = this.#claimDirectory(file.ref.kind, !path.startsWith("%-"));
+    const [readable] = this.#pathsIn(directory, file.ref);
     if (path !== readable) this.#occupied.add(path);
     return { ...file, path, isStray: path !== readable };
   }
@@ -119,11 +115,13 @@ export class RestrictedLayout extends Layout {
     return path;
   }
 
-  #claimDirectory(kind: string): string {
+  #claimDirectory(kind: string, hasReadableFile: boolean = false): string {
     const segment = this.#encode(kind, segmentLimit, false);
     if (!this.#rules.foldsCase) return segment;
-    if (this.#hashedKinds.has(kind)) return hashedSegment(kind);
     const directory = this.#kinds.get(lowerCase(segment)) ?? { name: segment, owner: undefined };
+    if (directory.owner === undefined && !hasReadableFile && this.#kinds.has(hashedSegment(kind)))
+      this.#hashedKinds.add(kind);
+    if (this.#hashedKinds.has(kind)) return hashedSegment(kind);
     this.#kinds.set(lowerCase(segment), directory);
     directory.owner ??= segment;
     return directory.owner === segment ? directory.name : hashedSegment(kind);

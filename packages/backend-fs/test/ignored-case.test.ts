@@ -161,6 +161,23 @@ test("a kind does not take a directory whose only file is corrupt", async ({ ski
   expect(store.diagnostics().counts).toMatchObject({ resources: 2, damaged: 0 });
 });
 
+test("an apply repairs the only file of a hashed directory", async ({ skip }) => {
+  const root = await mountFilesystem("ntfs", skip);
+  const refs = [widget("Widget", "web"), widget("WIDGET", "db")];
+  let store = await open(root);
+  for (const ref of refs) await apply(store, ref);
+  await store.close();
+  for (const ref of refs) await plugin.testing?.truncate?.(root, ref);
+  store = await open(root);
+  for (const ref of refs.toReversed()) {
+    expect((await failureOf(store.get(ref, "json"))).code).toBe("corrupt");
+    await apply(store, ref);
+  }
+  store = await reopened(store, root);
+  expect(store.diagnostics().counts).toMatchObject({ resources: 2, damaged: 0 });
+  await store.close();
+});
+
 test("an apply repairs a kind that 0.10.0 wrote into both its directories", async ({ skip }) => {
   const disk = await mountFilesystem("ntfs", skip);
   const [root, other] = [join(disk, "store"), join(disk, "other")];
