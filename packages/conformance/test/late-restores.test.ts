@@ -1,4 +1,4 @@
-/** A server may finish the writes that `close` gave up on after the store has been reopened. */
+/** A server may finish the writes of a restore that a close or an abort has cut short. */
 
 import {
   BackendError,
@@ -8,29 +8,37 @@ import {
   type StoreBackend,
   wrapBackend,
 } from "@engenho/sdk";
-import { expect, test } from "vitest";
-import { closeDuringRestore, scenario, verifyAll } from "../src/checks/scenarios/index.ts";
+import { describe, expect, test } from "vitest";
+import {
+  closeDuringRestore,
+  interruptRestore,
+  scenario,
+  verifyAll,
+} from "../src/checks/scenarios/index.ts";
 import { step } from "../src/checks/scenarios/step.ts";
 import { fakeSubject, runOne } from "./support/fake-backend.ts";
 
 /**
- * Closes a store during a restore, none of whose writes has arrived. They arrive after the
- * reopen, with or without the precondition that the resource is absent.
+ * Interrupts a restore, none of whose writes has arrived. They arrive after the suite has read the
+ * store, with or without the precondition that the resource is absent.
  */
-async function failureOf(sharing: Capabilities["sharing"], isConditional: boolean) {
+async function failureOf(
+  code: "closed" | "aborted",
+  sharing: Capabilities["sharing"],
+  isConditional: boolean,
+) {
   let inner: StoreBackend;
   let late: Uint8Array[] = [];
-  const closed = (outcome: "none" | "unknown") =>
-    Promise.reject(new BackendError("closed", "the backend was closed", { outcome }));
+  const closed = () => Promise.reject(new BackendError("closed", "the backend was closed"));
   const reopen = async (): Promise<StoreBackend> => {
     let isClosed = false;
     return wrapBackend(inner, {
-      capabilities: { ...inner.capabilities, durability: "process", sharing },
-      get: (...args) => (isClosed ? closed("none") : inner.get(...args)),
-      watch: () => closed("none"),
+      capabilities: { ...inner.capabilities, durability: "process", restore: "resumable", sharing },
+      get: (...args) => (isClosed ? closed() : inner.get(...args)),
+      watch: () => closed(),
       restore(bytes) {
         late = decodeSnapshot(bytes).map(({ envelope }) => envelope);
-        return closed("unknown");
+        return Promise.reject(new BackendError(code, "stopped", { outcome: "unknown" }));
       },
       close: async () => void (isClosed = true),
     });
@@ -43,19 +51,23 @@ async function failureOf(sharing: Capabilities["sharing"], isConditional: boolea
     const options = isConditional ? ({ ifRevision: "absent" } as const) : {};
     await Promise.allSettled(late.map((envelope) => inner.apply("native", envelope, options)));
   });
-  const check = scenario(closeDuringRestore(), arrive, verifyAll());
+  const interrupt =
+    code === "closed" ? closeDuringRestore() : interruptRestore({ by: "abort", count: 8 });
+  const check = scenario(interrupt, arrive, verifyAll());
   const { status, message } = await runOne(check, fakeSubject({ open, reopen }));
   return message ?? status;
 }
 
-test("a shared store may take them, until each resource is written again", async () => {
-  expect(await failureOf("shared", true)).toBe("passed");
-});
+describe.each(["closed", "aborted"] as const)("after a restore has rejected with %s", (code) => {
+  test("a shared store may take its writes, until each resource is written again", async () => {
+    expect(await failureOf(code, "shared", true)).toBe("passed");
+  });
 
-test("they must not replace a later write that was acknowledged", async () => {
-  expect(await failureOf("shared", false)).toMatch(/^(?:get|list) ConfigMap /);
-});
+  test("they must not replace a later write that was acknowledged", async () => {
+    expect(await failureOf(code, "shared", false)).toMatch(/^(?:get|list) ConfigMap /);
+  });
 
-test("an exclusive store must not take them", async () => {
-  expect(await failureOf("exclusive", true)).toMatch(/should not be listed/);
+  test("an exclusive store must not take them", async () => {
+    expect(await failureOf(code, "exclusive", true)).toMatch(/should not be listed/);
+  });
 });

@@ -14,7 +14,7 @@ import { settleWithin } from "../../../stores/timing/deadline.ts";
 import { nextTurn } from "../../../stores/timing/next-turn.ts";
 import type { Entry } from "../bodies.ts";
 import { replaceWithNewStore } from "../lifecycle.ts";
-import { snapshotOf } from "../model.ts";
+import { refOf, snapshotOf } from "../model.ts";
 import { needs } from "../needs.ts";
 import { awaitedLater, type Pace, pause } from "../pause.ts";
 import { plural } from "../plural.ts";
@@ -24,7 +24,7 @@ import type { Scenario, TakenSnapshot } from "../scenario.ts";
 import { assertAmong, assertCrashImage } from "../states.ts";
 import { largeStepSize, runStep, sizedStep, type Step, step } from "../step.ts";
 import { verifyGets, verifyList, verifySnapshot, verifyState } from "../verify.ts";
-import { assertGetAgreesWithList, learnOutcome } from "./outcome.ts";
+import { assertGetAgreesWithList, decideUnlessSeen, learnOutcome } from "./outcome.ts";
 import { readMany } from "./reads.ts";
 import { saveListCursors } from "./watches.ts";
 import { enforcing } from "../../violations.ts";
@@ -274,7 +274,7 @@ export function restoreWithDuplicate({ count = 1 }: { readonly count?: number } 
   });
 }
 
-/** Finds out whether an aborted restore took effect. The next acknowledged write settles that. */
+/** Finds out whether an aborted restore took effect. The next acknowledged write ends it. */
 async function learnRestored(
   scenario: Scenario,
   random: Random,
@@ -298,6 +298,10 @@ async function learnRestored(
   );
   model.renew();
   model.write(key, entry, { revision });
+  // A server may still be working on single writes of the restore.
+  if (capabilities.sharing !== "shared" || capabilities.restore === "atomic") return;
+  for (const each of keys)
+    await decideUnlessSeen(scenario, random, { ref: refOf(each), entry: states[1]?.get(each) });
 }
 
 /** Restores the store's snapshot into a new store, and continues with that store. */
