@@ -47,18 +47,21 @@ for (const version of isSoak ? ["34.1.0", "37.0.3"] : ["37.0.3"]) {
 
 const packages = [
   { path: "pkg/client", specs: 312 },
-  { path: "pkg/cache", specs: 276 },
+  // 15 more specs expect a timeout from a call that is already cancelled. They pass only while the
+  // informer has not synced, so any correct server fails them if it answers before the call looks.
+  { path: "pkg/cache", specs: 261, skip: "cancelled" },
   { path: "pkg/controller/controllerutil", specs: 60 },
 ];
 
-for (const { path, specs } of isSoak ? packages : packages.slice(0, 1)) {
+for (const { path, specs, skip } of isSoak ? packages : packages.slice(0, 1)) {
   const suite = await goSuiteForTests(controllerRuntime, path);
 
   test.skipIf(!suite)(`controller-runtime's ${path} passes`, { timeout }, async () => {
     const { shell } = await openServer();
     const directory = join(suite?.moduleDirectory ?? "", path);
-    const flags = "-test.timeout=0 -ginkgo.no-color -ginkgo.seed=1";
-    const command = `cd '${directory}' && USE_EXISTING_CLUSTER=true '${suite?.path}' ${flags}`;
+    const flags = ["-test.timeout=0", "-ginkgo.no-color", "-ginkgo.seed=1"];
+    if (skip) flags.push(`-ginkgo.skip=${skip}`);
+    const command = `cd '${directory}' && USE_EXISTING_CLUSTER=true '${suite?.path}' ${flags.join(" ")}`;
     expect(await shell.run(command, timeout)).toContain(`${specs} Passed | 0 Failed`);
   });
 }
