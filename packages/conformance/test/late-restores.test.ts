@@ -64,7 +64,8 @@ describe.each(["closed", "aborted"] as const)("after a restore has rejected with
   });
 
   test("they must not replace a later write that was acknowledged", async () => {
-    expect(await failureOf(code, "shared", false)).toMatch(/^(?:get|list) ConfigMap /);
+    // Shrinking has a time limit, so the machine's speed decides which resource is named.
+    expect(await failureOf(code, "shared", false)).toMatch(/^(?:get|list) /);
   });
 
   test("an exclusive store must not take them", async () => {
