@@ -208,15 +208,17 @@ function assertCounts({ backend, model, watches }: Scenario): void {
   );
 }
 
-/**
- * Checks lists, a sample of gets, the counts and every watch. A stress scenario also checks a
- * snapshot.
- */
+/** Checks the reads, the counts and every watch. */
 export async function verifyState(scenario: Scenario, random: Random): Promise<void> {
+  await verifyReads(scenario, random);
+  await scenario.watches.settle();
+}
+
+/** Checks lists, a sample of gets and the counts. A stress scenario also checks a snapshot. */
+export async function verifyReads(scenario: Scenario, random: Random): Promise<void> {
   const cursors = await readTogether(scenario, planReads(scenario, random), (read) => read());
   for (const cursor of cursors) if (cursor !== undefined) scenario.watches.keep(cursor);
   await verifyCountsAfterReads(scenario);
-  await scenario.watches.settle();
 }
 
 /** Compares one read with the model. A list returns its cursor. */

@@ -10,6 +10,7 @@ import { describeReference } from "../references.ts";
 import type { Scenario, TakenSnapshot, Write } from "../scenario.ts";
 import { formatShown, showsEntry } from "../shows-entry.ts";
 import { assertAmong } from "../states.ts";
+import { verifyReads } from "../verify.ts";
 import { describeOrigin } from "../versions.ts";
 import { enforcing } from "../../violations.ts";
 
@@ -102,15 +103,50 @@ export async function decide(
   scenario.model.write(key, next.entry, { revision: (result as ApplyResult).revision, by });
 }
 
-/** Writes the resource again, unless a read has shown the write with the unknown outcome. */
-export async function decideUnlessSeen(
+/**
+ * A busy server may still be working on writes that were cut short, and no lock keeps them out of a
+ * shared store. So this writes each resource again, unless a read has shown its write.
+ */
+export async function decideLateWrites(
   scenario: Scenario,
   random: Random,
-  unknown: Write,
+  unknown: readonly Write[],
 ): Promise<void> {
-  const seen = scenario.model.present.get(referenceKey(unknown.ref))?.entry;
-  if (unknown.entry === undefined ? seen === undefined : sameBytes(seen, unknown.entry)) return;
-  await decide(scenario, unknown, scenario.change(random, unknown.ref, 0));
+  const { capabilities, model } = scenario;
+  const isUnseen = ({ ref, entry }: Write): boolean => {
+    const seen = model.present.get(referenceKey(ref))?.entry;
+    return entry === undefined ? seen !== undefined : !sameBytes(seen, entry);
+  };
+  if (capabilities.sharing !== "shared" || !unknown.some(isUnseen)) return;
+  // Writing again may repair damage, so look first. A read that lags could not show an arrival.
+  if (capabilities.reads === "linearizable")
+    await verifyUnlessOneArrives(scenario, random, unknown.filter(isUnseen));
+  for (const write of unknown)
+    if (isUnseen(write)) await decide(scenario, write, scenario.change(random, write.ref, 0));
+}
+
+/** Checks the reads. A failure does not count if one of the writes has arrived meanwhile. */
+async function verifyUnlessOneArrives(
+  scenario: Scenario,
+  random: Random,
+  writes: readonly Write[],
+): Promise<void> {
+  const { model } = scenario;
+  const unread = writes
+    .flatMap(({ ref }) => model.present.get(referenceKey(ref)) ?? [])
+    .filter(({ revision }) => revision === undefined);
+  const failure = await rejection(verifyReads(scenario, random));
+  // A write may change only the stored format, so a revision that was just read may be its own.
+  for (const present of unread) present.revision = undefined;
+  if (failure === undefined) return;
+  const possible: Possible = new Map();
+  for (const { ref, entry } of writes) {
+    const key = referenceKey(ref);
+    possible.set(key, [...(possible.get(key) ?? [model.present.get(key)?.entry]), entry]);
+  }
+  const changes = model.log.length;
+  await learnOutcome(scenario, possible, "a write that was cut short");
+  if (model.log.length === changes) throw failure.value;
 }
 
 /** Waits for an interrupted write, and checks that the outcome it reports is true. */

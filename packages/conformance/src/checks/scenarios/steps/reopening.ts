@@ -16,7 +16,7 @@ import type { Scenario, Write } from "../scenario.ts";
 import { assertCrashImage } from "../states.ts";
 import { largeStepSize, runStep, sizedStep, type Step, step } from "../step.ts";
 import { verifyCounts, verifyGet, verifyList, verifyState } from "../verify.ts";
-import { decideUnlessSeen, issueAll, learnOutcome, type Possible } from "./outcome.ts";
+import { decideLateWrites, issueAll, learnOutcome, type Possible } from "./outcome.ts";
 import { buildSnapshot, manyRefs, restoreWhileReading, takeSnapshot } from "./snapshots.ts";
 import { watchAll } from "./watches.ts";
 import { enforcing } from "../../violations.ts";
@@ -321,9 +321,7 @@ async function closeDuring(
     if (rejected !== undefined && !isNone) unknown.push({ ref: refOf(key), entry });
   }
   await enforcing("CORE-006", () => learnOutcome(scenario, possible, "close (CORE-006)"));
-  // A busy server may still be working on those, and no lock keeps them out of a shared store.
-  if (scenario.capabilities.sharing === "shared")
-    for (const write of unknown) await decideUnlessSeen(scenario, random, write);
+  await decideLateWrites(scenario, random, unknown);
   // The model recorded only the last write of each resource, so it cannot verify a resumed watch.
   scenario.watches.forgetCursors();
 }

@@ -24,7 +24,7 @@ import type { Scenario, TakenSnapshot } from "../scenario.ts";
 import { assertAmong, assertCrashImage } from "../states.ts";
 import { largeStepSize, runStep, sizedStep, type Step, step } from "../step.ts";
 import { verifyGets, verifyList, verifySnapshot, verifyState } from "../verify.ts";
-import { assertGetAgreesWithList, decideUnlessSeen, learnOutcome } from "./outcome.ts";
+import { assertGetAgreesWithList, decideLateWrites, learnOutcome } from "./outcome.ts";
 import { readMany } from "./reads.ts";
 import { saveListCursors } from "./watches.ts";
 import { enforcing } from "../../violations.ts";
@@ -298,10 +298,9 @@ async function learnRestored(
   );
   model.renew();
   model.write(key, entry, { revision });
-  // A server may still be working on single writes of the restore.
-  if (capabilities.sharing !== "shared" || capabilities.restore === "atomic") return;
-  for (const each of keys)
-    await decideUnlessSeen(scenario, random, { ref: refOf(each), entry: states[1]?.get(each) });
+  if (capabilities.restore === "atomic") return;
+  const writes = [...keys].map((each) => ({ ref: refOf(each), entry: states[1]?.get(each) }));
+  await decideLateWrites(scenario, random, writes);
 }
 
 /** Restores the store's snapshot into a new store, and continues with that store. */
