@@ -118,8 +118,10 @@ export async function decideLateWrites(
     return entry === undefined ? seen !== undefined : !sameBytes(seen, entry);
   };
   if (capabilities.sharing !== "shared" || !unknown.some(isUnseen)) return;
-  // Writing again may repair damage, so look first. A read that lags could not show an arrival.
-  if (capabilities.reads === "linearizable")
+  // Writing again may repair damage, so look first. That needs every arrival to show, which it may
+  // not if reads lag, or if two writes to one resource cancel out.
+  const keys = new Set(unknown.map(({ ref }) => referenceKey(ref)));
+  if (capabilities.reads === "linearizable" && keys.size === unknown.length)
     await verifyUnlessOneArrives(scenario, random, unknown.filter(isUnseen));
   for (const write of unknown)
     if (isUnseen(write)) await decide(scenario, write, scenario.change(random, write.ref, 0));
@@ -142,11 +144,13 @@ async function verifyUnlessOneArrives(
   const possible: Possible = new Map();
   for (const { ref, entry } of writes) {
     const key = referenceKey(ref);
-    possible.set(key, [...(possible.get(key) ?? [model.present.get(key)?.entry]), entry]);
+    possible.set(key, [model.present.get(key)?.entry, entry]);
   }
   const changes = model.log.length;
   await learnOutcome(scenario, possible, "a write that was cut short");
   if (model.log.length === changes) throw failure.value;
+  // The model cannot tell whether a write arrived before or after the list that gave a cursor.
+  scenario.watches.forgetCursors();
 }
 
 /** Waits for an interrupted write, and checks that the outcome it reports is true. */
