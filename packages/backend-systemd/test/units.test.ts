@@ -315,8 +315,9 @@ describe.skipIf(problem !== undefined)("opening", () => {
     await expect.poll(() => show("left.service", "ActiveState")).toBe("active");
     await first.close();
     rmSync(join(directory, service("left").kind, "left"));
-    await openStore({ root, directory, stopTimeoutMs: 50 });
-    expect(await show("left.service", "ActiveState")).toBe("deactivating");
+    await openStore({ root, directory, stopTimeoutMs: 1 });
+    // The limit may pass before systemd has been asked to stop the unit.
+    await expect.poll(() => show("left.service", "ActiveState")).toBe("deactivating");
     writeFileSync(join(root, "run/may-end"), "");
     await expect.poll(() => show("left.service", "LoadState")).toBe("not-found");
   });
