@@ -239,46 +239,44 @@ test("a restore replaces externally written files", async () => {
 const slow = { timeout: 120_000 };
 const rounds = process.env["SOAK"] === "true" ? 30 : 4;
 
-test(
-  "after concurrent internal and external writes, the store and its watch match the files",
+// One test for each seed, so that the time limit does not depend on their number.
+test.for(Array.from({ length: rounds }, (_, round) => givenSeed() + round))(
+  "after concurrent internal and external writes, the store and its watch match the files (seed %i)",
   slow,
-  async () => {
-    for (let round = 0; round < rounds; round++) {
-      const seed = givenSeed() + round;
-      const pick = numbers(seed);
-      const root = makeDirectory();
-      const backend = await createFsBackend({ root, externalWrites: { rescanMs: never } });
-      const copy = new Map<string, string>();
-      const watch = await backend.watch("Pod", undefined, "yaml");
-      void (async () => {
-        for await (const event of watch) {
-          if (event.type === "reset") copy.clear();
-          if (!("resource" in event)) continue;
-          const { ref, body } = event.resource;
-          if (event.type === "deleted") copy.delete(ref.name);
-          else copy.set(ref.name, new TextDecoder().decode(body));
-        }
-      })();
-      const own: Promise<unknown>[] = [];
-      for (let step = 0; step < 60; step++) {
-        const name = `n${pick(4)}`;
-        const action = pick(6);
-        if (action < 2) own.push(backend.apply("yaml", podManifest(name, `own ${step}`)));
-        else if (action === 2) own.push(backend.delete(podRef(name)).catch(() => undefined));
-        else if (action < 5) putFile(root, name, `other ${step}`);
-        else rmSync(pathOf(root, name), { force: true });
-        if (pick(3) === 0) await new Promise((resolve) => setTimeout(resolve, pick(30)));
+  async (seed) => {
+    const pick = numbers(seed);
+    const root = makeDirectory();
+    const backend = await createFsBackend({ root, externalWrites: { rescanMs: never } });
+    const copy = new Map<string, string>();
+    const watch = await backend.watch("Pod", undefined, "yaml");
+    void (async () => {
+      for await (const event of watch) {
+        if (event.type === "reset") copy.clear();
+        if (!("resource" in event)) continue;
+        const { ref, body } = event.resource;
+        if (event.type === "deleted") copy.delete(ref.name);
+        else copy.set(ref.name, new TextDecoder().decode(body));
       }
-      await Promise.all(own);
-      await eventually(async () => {
-        await using files = await openFsReadOnly({ root });
-        expect(await stateOf(backend), `seed ${seed}`).toBe(await stateOf(files));
-        const { items } = await backend.list("Pod", undefined, "yaml");
-        const listed = items.map(({ ref, body }) => [ref.name, new TextDecoder().decode(body)]);
-        expect(copy, `seed ${seed}`).toEqual(new Map(listed as [string, string][]));
-      });
-      await backend.close();
+    })();
+    const own: Promise<unknown>[] = [];
+    for (let step = 0; step < 60; step++) {
+      const name = `n${pick(4)}`;
+      const action = pick(6);
+      if (action < 2) own.push(backend.apply("yaml", podManifest(name, `own ${step}`)));
+      else if (action === 2) own.push(backend.delete(podRef(name)).catch(() => undefined));
+      else if (action < 5) putFile(root, name, `other ${step}`);
+      else rmSync(pathOf(root, name), { force: true });
+      if (pick(3) === 0) await new Promise((resolve) => setTimeout(resolve, pick(30)));
     }
+    await Promise.all(own);
+    await eventually(async () => {
+      await using files = await openFsReadOnly({ root });
+      expect(await stateOf(backend)).toBe(await stateOf(files));
+      const { items } = await backend.list("Pod", undefined, "yaml");
+      const listed = items.map(({ ref, body }) => [ref.name, new TextDecoder().decode(body)]);
+      expect(copy).toEqual(new Map(listed as [string, string][]));
+    });
+    await backend.close();
   },
 );
 
