@@ -19,7 +19,8 @@ export function editedAt(edits: Readonly<Record<string, unknown>>): object {
 /** Resolves when the cluster calls it. It runs until the end of the file. */
 export async function startEditingWebhook(plane: ControlPlane): Promise<void> {
   const { key, cert } = await certificate();
-  const server = createServer({ key, cert }, (request, response) => {
+  // The apiserver does not repeat a call that crosses the close of an idle connection.
+  const server = createServer({ key, cert, keepAliveTimeout: 0 }, (request, response) => {
     void text(request).then((review) => {
       response.setHeader("content-type", "application/json");
       response.end(JSON.stringify(answer(review)));

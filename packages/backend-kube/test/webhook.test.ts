@@ -42,7 +42,8 @@ function answer(review: {
 }
 
 async function serve(key: string, cert: string): Promise<Server> {
-  const server = createServer({ key, cert }, (request, response) => {
+  // The apiserver does not repeat a call that crosses the close of an idle connection.
+  const server = createServer({ key, cert, keepAliveTimeout: 0 }, (request, response) => {
     const chunks: Buffer[] = [];
     request.on("data", (chunk: Buffer) => void chunks.push(chunk));
     request.on("end", () => {

@@ -179,7 +179,8 @@ describe.skipIf(server === undefined || controllers === undefined)(
 
     test("lets a validating webhook refuse an object", async () => {
       const tls = selfSignedCertificate(["127.0.0.1"]);
-      const webhook = createServer(tls, (request, response) => {
+      // The apiserver does not repeat a call that crosses the close of an idle connection.
+      const webhook = createServer({ ...tls, keepAliveTimeout: 0 }, (request, response) => {
         void json(request).then((review) => {
           const { uid } = (review as { request: { uid: string } }).request;
           const verdict = { uid, allowed: false, status: { message: "not in this shop" } };
