@@ -20,7 +20,7 @@ import {
 import { expect, onTestFinished, test } from "vitest";
 import { problem as noSystemd } from "../../packages/backend-systemd/test/support.ts";
 import type { InteropReport } from "../../packages/conformance/src/interop/interop-report.ts";
-import { runCommand } from "../run-command.ts";
+import { type CommandResult, runCommand } from "../run-command.ts";
 
 const repository = join(import.meta.dirname, "../..");
 const servers = await Promise.all(
@@ -28,12 +28,22 @@ const servers = await Promise.all(
 );
 const canRun = !servers.includes(undefined) && noSystemd === undefined;
 
-const ofAnyKind = ["in-memory", "filesystem", "etcd-raft", "postgres"];
+const local = ["in-memory", "filesystem"];
+const inDatabases = ["etcd-raft", "postgres"];
+const ofAnyKind = new Set([...local, ...inDatabases]);
 const ofConfigMaps = ["kube-apiserver", "supervised-systemd"];
-const backends = [...ofAnyKind, ...ofConfigMaps, "nomad-http", "systemd-dbus"];
+const groups = [local, inDatabases, ofConfigMaps, ["nomad-http", "systemd-dbus"]];
+
+/**
+ * Each two groups meet in one run, so every pair of backends is in at least one. A single run of
+ * all backends would reach the limit for a hanging command on a busy machine.
+ */
+const runs = groups.flatMap((group, index) =>
+  groups.slice(index + 1).map((other) => [...group, ...other]),
+);
 
 function shareKinds(from: string, to: string): boolean {
-  if (from === to || ofAnyKind.includes(from) || ofAnyKind.includes(to)) return true;
+  if (from === to || ofAnyKind.has(from) || ofAnyKind.has(to)) return true;
   return ofConfigMaps.includes(from) && ofConfigMaps.includes(to);
 }
 
@@ -67,62 +77,84 @@ export const plugin = {
   },
 };`.replace(/"(@engenho\/[\w-]+)"/g, (_, name) => JSON.stringify(import.meta.resolve(name)));
 
-test.skipIf(!canRun)("it takes addresses, and names a plugin that drops a resource", async () => {
+function interop(
+  directory: string,
+  args: readonly string[],
+  variables: NodeJS.ProcessEnv = {},
+): Promise<CommandResult> {
+  const env = { ...process.env, XDG_CACHE_HOME: directory, ...variables };
+  return runCommand(process.execPath, [conformanceBin, "interop", ...args], directory, env);
+}
+
+function expectIdentical({ code, output }: CommandResult, columns: number): void {
+  expect(code, output).toBe(0);
+  expect(output).toMatch(new RegExp(`^1 +dir:\\./data( +identical){${columns}}$`, "m"));
+  expect(output.split("\n").length).toBeLessThan(20 + columns);
+}
+
+test.skipIf(!canRun)("it takes the addresses of databases", async () => {
   await using workspace = await openWorkspace();
   await using cluster = await startEtcd({ server: await findServer(etcd) });
   await using database = await startPostgres(await findServer(postgres));
+  const databases = [`etcd://${new URL(cluster.endpoints[0] ?? "").host}/shop`, database.address];
+
+  const result = await interop(workspace.directory, ["dir:./data", ...databases]);
+  expectIdentical(result, 3);
+  expect(result.output).toContain(`3  ${database.address} `);
+});
+
+test.skipIf(!canRun)("it takes the addresses of schedulers, which share no kind", async () => {
+  await using workspace = await openWorkspace();
   await using scheduler = await startNomad();
   const found = { server: await findServer(kubeApiserver), etcd: await findServer(etcd) };
   await using plane = await startControlPlane(found);
-  const { directory } = workspace;
-  const env = { ...process.env, KUBECONFIG: plane.kubeconfig, XDG_CACHE_HOME: directory };
-  const interop = (...args: string[]) =>
-    runCommand(process.execPath, [conformanceBin, "interop", ...args], directory, env);
-
-  async function expectIdentical(addresses: readonly string[]): Promise<string> {
-    const { code, output } = await interop("dir:./data", ...addresses);
-    expect(code, output).toBe(0);
-    const columns = addresses.length + 1;
-    expect(output).toMatch(new RegExp(`^1 +dir:\\./data( +identical){${columns}}$`, "m"));
-    expect(output.split("\n").length).toBeLessThan(20 + columns);
-    return output;
-  }
-
-  const databases = [`etcd://${new URL(cluster.endpoints[0] ?? "").host}/shop`, database.address];
+  const variables = { KUBECONFIG: plane.kubeconfig };
   const schedulers = [`nomad://${new URL(scheduler.address).host}`, "kube:tests"];
-  expect(await expectIdentical(databases)).toContain(`3  ${database.address} `);
-  // The next test has the pairs between the two groups.
-  const output = await expectIdentical(schedulers);
-  expect(output).toMatch(/of at least 2\d resources each/);
-  expect(output.match(/validates the contents/g)).toHaveLength(1);
 
-  const apart = await interop(...schedulers);
+  const result = await interop(workspace.directory, ["dir:./data", ...schedulers], variables);
+  expectIdentical(result, 3);
+  expect(result.output).toMatch(/of at least 2\d resources each/);
+  expect(result.output.match(/validates the contents/g)).toHaveLength(1);
+
+  const apart = await interop(workspace.directory, schedulers, variables);
   expect(apart.code, apart.output).toBe(2);
   expect(apart.output).toContain("No snapshot can move");
-
-  await writeFile(join(directory, "drops.mjs"), droppingPlugin);
-  const broken = await interop("dir:./data", "drops:./data", "--backend", "drops=./drops.mjs");
-  expect(broken.code, broken.output).toBe(1);
-  expect(broken.output).toContain("Changes even its own snapshot: drops:./data.");
 });
 
-test.skipIf(!canRun)("snapshots are identical between backends that share a kind", async () => {
-  const directory = await mkdtemp(join(tmpdir(), "engenho-interop-"));
-  onTestFinished(() => rm(directory, { recursive: true }));
-  const subjects = await Promise.all(backends.map((name) => writeSubject(directory, name)));
-  const patch = ["--import", join(repository, "packages/backend-systemd/test/volatile-disk.ts")];
-  const args = [...patch, conformanceBin, "interop", ...subjects, "--report", directory];
-  const { code, output } = await runCommand(process.execPath, args, repository);
-  expect(code, output).toBe(0);
+test("it names a plugin that drops a resource", async () => {
+  await using workspace = await openWorkspace();
+  await writeFile(join(workspace.directory, "drops.mjs"), droppingPlugin);
 
-  const { cells }: InteropReport = JSON.parse(
-    await readFile(join(directory, "interop.json"), "utf8"),
-  );
-  const expected = backends.flatMap((from) =>
-    backends.map((to) => ({ from, to, result: shareKinds(from, to) ? "identical" : "impossible" })),
-  );
-  expect(
-    cells.filter(({ from }) => from !== "rust"),
-    output,
-  ).toMatchObject(expected);
+  const args = ["dir:./data", "drops:./data", "--backend", "drops=./drops.mjs"];
+  const { code, output } = await interop(workspace.directory, args);
+  expect(code, output).toBe(1);
+  expect(output).toContain("Changes even its own snapshot: drops:./data.");
 });
+
+test.skipIf(!canRun).for(runs)(
+  "snapshots are identical where %s, %s, %s and %s share a kind",
+  async (backends) => {
+    const directory = await mkdtemp(join(tmpdir(), "engenho-interop-"));
+    onTestFinished(() => rm(directory, { recursive: true }));
+    const subjects = await Promise.all(backends.map((name) => writeSubject(directory, name)));
+    const patch = ["--import", join(repository, "packages/backend-systemd/test/volatile-disk.ts")];
+    const args = [...patch, conformanceBin, "interop", ...subjects, "--report", directory];
+    const { code, output } = await runCommand(process.execPath, args, repository);
+    expect(code, output).toBe(0);
+
+    const { cells }: InteropReport = JSON.parse(
+      await readFile(join(directory, "interop.json"), "utf8"),
+    );
+    const expected = backends.flatMap((from) =>
+      backends.map((to) => ({
+        from,
+        to,
+        result: shareKinds(from, to) ? "identical" : "impossible",
+      })),
+    );
+    expect(
+      cells.filter(({ from }) => from !== "rust"),
+      output,
+    ).toMatchObject(expected);
+  },
+);
