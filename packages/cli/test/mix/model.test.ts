@@ -271,10 +271,14 @@ class Run {
   }
 }
 
-test(
-  "a mix shows exactly what was acknowledged, or refuses and changes nothing",
+/** The soak's cases are spread over several tests, because the time limit is for one that hangs. */
+const { batches, numRuns } =
+  process.env["SOAK"] === "true" ? { batches: 5, numRuns: 400 } : { batches: 1, numRuns: 80 };
+
+test.for(Array.from({ length: batches }, (_, batch) => batch))(
+  "a mix shows exactly what was acknowledged, or refuses and changes nothing (batch %i)",
   { timeout: 900_000 },
-  async () => {
+  async (batch) => {
     const file = join(await temporaryDirectory(), "mix.yaml");
     const first = {
       routes: [{ kinds: ["Secret"] as const, store: "disk:a" }],
@@ -305,7 +309,6 @@ test(
         expect(store).toBeDefined();
       },
     );
-    const numRuns = process.env["SOAK"] === "true" ? 2_000 : 80;
     // A part is retired, with a crash at each write.
     const retiring = { routes: [], otherwise: "disk:a", moves: false, retires: true };
     const examples = Array.from({ length: 15 }, (_, writes): [Step[]] => [
@@ -326,7 +329,8 @@ test(
         { type: "route", ...first, routes: swapped, otherwise: "disk:a", crashAfter: 1 },
       ],
     ]);
-    await fc.assert(property, { examples, numRuns: examples.length + numRuns });
+    const seed = Number(process.env["SEED"]) + batch;
+    await fc.assert(property, { examples, seed, numRuns: examples.length + numRuns });
     expect(Math.min(seen.shown, seen.refused, seen.crashed)).toBeGreaterThan(10);
     expect(Math.min(seen.advised, seen.forgotten)).toBeGreaterThan(0);
   },
