@@ -118,13 +118,19 @@ export async function decideLateWrites(
     return entry === undefined ? seen !== undefined : !sameBytes(seen, entry);
   };
   if (capabilities.sharing !== "shared" || !unknown.some(isUnseen)) return;
+  const writeAgain = async (writes: readonly Write[]): Promise<void> => {
+    for (const write of writes)
+      if (isUnseen(write)) await decide(scenario, write, scenario.change(random, write.ref, 0));
+  };
   // Writing again may repair damage, so look first. That needs every arrival to show, which it may
-  // not if reads lag, or if two writes to one resource cancel out.
-  const keys = new Set(unknown.map(({ ref }) => referenceKey(ref)));
-  if (capabilities.reads === "linearizable" && keys.size === unknown.length)
-    await verifyUnlessOneArrives(scenario, random, unknown.filter(isUnseen));
-  for (const write of unknown)
-    if (isUnseen(write)) await decide(scenario, write, scenario.change(random, write.ref, 0));
+  // not if reads lag, or if another late write returns the resource to the state that was read.
+  const mayReturn = new Set(
+    unknown.filter((write) => !isUnseen(write)).map(({ ref }) => referenceKey(ref)),
+  );
+  await writeAgain(unknown.filter(({ ref }) => mayReturn.has(referenceKey(ref))));
+  const others = unknown.filter(({ ref }) => !mayReturn.has(referenceKey(ref)));
+  if (capabilities.reads === "linearizable") await verifyUnlessOneArrives(scenario, random, others);
+  await writeAgain(others);
 }
 
 /** Checks the reads. A failure does not count if one of the writes has arrived meanwhile. */
@@ -144,7 +150,7 @@ async function verifyUnlessOneArrives(
   const possible: Possible = new Map();
   for (const { ref, entry } of writes) {
     const key = referenceKey(ref);
-    possible.set(key, [model.present.get(key)?.entry, entry]);
+    possible.set(key, [...(possible.get(key) ?? [model.present.get(key)?.entry]), entry]);
   }
   const changes = model.log.length;
   await learnOutcome(scenario, possible, "a write that was cut short");
