@@ -1,6 +1,6 @@
 module engenho.example/testbed/client-suites
 
-go 1.26.0
+go 1.27.0
 
 require (
 	github.com/Masterminds/semver/v3 v3.5.0
