@@ -28,25 +28,25 @@ publicHoistPattern:
 # Packages refer to these versions as "catalog:". Runtime dependencies have ranges, so that users get fixes without a new
 # release of ours. Where we rely on undocumented behaviour, the range allows only patches (~).
 catalog:
-  "@arethetypeswrong/cli": 0.18.5
+  "@arethetypeswrong/cli": 0.18.6
   "@bufbuild/cel": ~0.6.2
   "@bufbuild/protobuf": ^2.17.0
   "@cdktf/hcl2json": 0.21.0
   "@changesets/cli": 3.2.0
   "@grpc/grpc-js": ~1.14.7
-  "@kubernetes/client-node": 2.0.2
+  "@kubernetes/client-node": 2.0.3
   "@noble/hashes": ^2.5.1
   # sdk-trace-node does not accept 1.10 yet.
   "@opentelemetry/api": 1.9.1
   "@opentelemetry/sdk-trace-node": 2.12.2
-  "@types/node": 24.19.2
+  "@types/node": 26.6.13
   "@types/pg": 8.23.1
   "@types/ws": 8.18.2
-  "@vitest/coverage-v8": 5.1.1
+  "@vitest/coverage-v8": 5.1.2
   ajv: 8.21.0
-  axe-core: 4.14.1
-  cbor-x: ~1.6.9
-  cborg: 7.0.0
+  axe-core: 4.14.2
+  cbor-x: ~1.6.12
+  cborg: 7.0.1
   classic-level: 3.0.0
   dbus-native: ~0.16.3
   esbuild: 0.28.2
@@ -55,32 +55,32 @@ catalog:
   # The Linux build of 1.6 calls fcntl64, which musl lacks, so file locks would not work on Alpine.
   fs-native-extensions: ~1.5.1
   get-tsconfig: ^4.14.8
-  js-yaml: 5.6.1
+  js-yaml: 5.7.1
   junit2json: 4.0.0
-  keyv: 6.2.0
-  knip: 6.44.2
+  keyv: 6.3.0
+  knip: 6.63.0
   libxml2-wasm: 0.7.2
-  lmdb: 3.5.9
+  lmdb: 3.5.12
   memory-level: 3.1.0
   micromark: 4.0.3
   micromark-extension-gfm: 3.0.0
   mysql2: ^3.27.0
-  oxc-parser: 0.156.0
-  oxfmt: 0.79.0
-  oxlint: 1.94.0
-  oxlint-tsgolint: 7.0.2007
+  oxc-parser: 0.166.0
+  oxfmt: 0.86.0
+  oxlint: 1.101.0
+  oxlint-tsgolint: 7.1.2003
   pg: ~8.23.1
   playwright-core: 1.66.1
-  pnpm: 12.21.0
+  pnpm: 12.31.0
   publint: 0.3.25
-  re2js: ^2.12.0
+  re2js: ^2.13.1
   redos-detector: 6.1.4
   rolldown: 1.6.0
-  tsx: ^4.23.16
+  tsx: ^4.23.18
   typedoc: 0.28.20
-  typescript: 7.0.2
+  typescript: 7.1.2
   unstorage: 1.17.6
-  vitest: 5.1.1
+  vitest: 5.1.2
   ws: ^8.23.4
   yaml: ^2.9.1
 

@@ -20,7 +20,7 @@ const head = { ":status": 200, "content-type": "application/grpc" };
 async function clientOf(answer: (stream: ServerHttp2Stream) => void) {
   const server = createServer();
   const asked: ServerHttp2Stream[] = [];
-  server.on("stream", (stream) => {
+  server.on("stream", (stream: ServerHttp2Stream) => {
     asked.push(stream);
     stream.on("error", () => {});
     stream.resume();

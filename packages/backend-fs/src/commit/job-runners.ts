@@ -163,7 +163,7 @@ class Thread {
       if ("value" in answer) reply?.resolve(answer.value);
       else reply?.reject(Object.assign(new Error(answer.error), { code: answer.errno }));
     });
-    this.#worker.on("error", (error) => this.#ended(error));
+    this.#worker.on("error", (error: Error) => this.#ended(error));
     this.#worker.on("exit", () => this.#ended(new Error("a worker thread exited unexpectedly")));
   }
 

@@ -69,7 +69,7 @@ export function selfSignedCertificate(hosts: readonly string[]): {
   const signature = der(tags.bitString, Buffer.of(0), sign("sha256", content, privateKey));
   return {
     cert: new X509Certificate(sequence(content, algorithm, signature)).toString(),
-    key: privateKey.export({ type: "pkcs8", format: "pem" }).toString(),
+    key: privateKey.export({ type: "pkcs8", format: "pem" }),
   };
 }
 

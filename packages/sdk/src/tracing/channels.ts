@@ -9,6 +9,21 @@ import {
 import type { TracedVerb, VerbContext, WatchEndMessage, WatchEventMessage } from "./messages.ts";
 
 /**
+ * Whether the installed `@types/node` has the context as its first type parameter, as 26 does.
+ * @inline
+ */
+type IsContextFirst = Parameters<Channel<true, false>["runStores"]>[0];
+
+/**
+ * A TracingChannel whose context is a VerbContext, and which takes any store.
+ * @inline
+ */
+export type VerbChannel = TracingChannel<
+  IsContextFirst extends true ? VerbContext : unknown,
+  IsContextFirst extends true ? unknown : VerbContext
+>;
+
+/**
  * One TracingChannel per verb, plus one for `close`. For example, `backendChannels.apply` consists
  * of `tracing:engenho.apply:start`, `:end`, `:asyncStart`, `:asyncEnd` and `:error`. All copies of
  * this package in a process share them.
@@ -22,17 +37,16 @@ import type { TracedVerb, VerbContext, WatchEndMessage, WatchEventMessage } from
  *   console.log((message as VerbContext).operation),
  * );
  */
-export const backendChannels: Readonly<Record<TracedVerb, TracingChannel<unknown, VerbContext>>> =
-  Object.freeze({
-    apply: verbChannel("apply"),
-    get: verbChannel("get"),
-    list: verbChannel("list"),
-    delete: verbChannel("delete"),
-    watch: verbChannel("watch"),
-    snapshot: verbChannel("snapshot"),
-    restore: verbChannel("restore"),
-    close: verbChannel("close"),
-  });
+export const backendChannels: Readonly<Record<TracedVerb, VerbChannel>> = Object.freeze({
+  apply: verbChannel("apply"),
+  get: verbChannel("get"),
+  list: verbChannel("list"),
+  delete: verbChannel("delete"),
+  watch: verbChannel("watch"),
+  snapshot: verbChannel("snapshot"),
+  restore: verbChannel("restore"),
+  close: verbChannel("close"),
+});
 
 /** A Channel whose messages have a type. */
 export interface WatchChannel<Message> extends Pick<Channel, "name" | "hasSubscribers"> {
@@ -122,6 +136,6 @@ function listenTo<Message>(
   return () => watchChannel.unsubscribe(onMessage);
 }
 
-function verbChannel(verb: TracedVerb): TracingChannel<unknown, VerbContext> {
-  return tracingChannel<unknown, VerbContext>(`engenho.${verb}`);
+function verbChannel(verb: TracedVerb): VerbChannel {
+  return tracingChannel(`engenho.${verb}`);
 }

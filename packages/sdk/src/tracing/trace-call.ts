@@ -1,7 +1,7 @@
 /** Publishes one call of a verb, from its start to its end. */
 
-import type { TracingChannel } from "node:diagnostics_channel";
 import { BackendError } from "../contract/index.ts";
+import type { VerbChannel } from "./channels.ts";
 import { aboutReference, type Facts, quietly, tracedError } from "./describe.ts";
 import type { VerbContext } from "./messages.ts";
 
@@ -20,7 +20,7 @@ export function promised<T>(call: () => Promise<T>): Promise<T> {
  * call: Node reports that error as an uncaught exception.
  */
 export function traceCall<T>(
-  { start, end, asyncStart, asyncEnd, error }: TracingChannel<unknown, VerbContext>,
+  { start, end, asyncStart, asyncEnd, error }: VerbChannel,
   context: VerbContext,
   call: () => Promise<T>,
   describeResult: (result: T) => Facts,

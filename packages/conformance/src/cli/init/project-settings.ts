@@ -5,9 +5,9 @@ import type { Start } from "./starts.ts";
 
 /** The tool versions that this repository is tested with. A test keeps them in step. */
 export const toolVersions: Readonly<Record<string, string>> = {
-  "@types/node": "24.19.2",
-  typescript: "7.0.2",
-  vitest: "5.1.1",
+  "@types/node": "26.6.13",
+  typescript: "7.1.2",
+  vitest: "5.1.2",
 };
 
 export function packageJson(name: string, start: Start, kit: KitSource): object {

@@ -142,7 +142,8 @@ test("a handle recovers if the system loses the restore during a slow reload", a
     close: async () => {},
   };
   const store = await createBackend(driver, { name: "test", clock, closeTimeoutMs });
-  const restored = Promise.allSettled([store.restore(await store.snapshot())]);
+  const snapshot = await store.snapshot();
+  const restored = Promise.allSettled([store.restore(snapshot)]);
   await settle();
   await clock.move(200_000);
   await restored;
