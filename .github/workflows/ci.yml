@@ -16,7 +16,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
       - run: npm run check
 
   # What a newcomer runs: only Node, and no root.
@@ -43,14 +43,14 @@ jobs:
     timeout-minutes: 90
     # The tests need Debian's packages, and the privilege to mount filesystems and boot systemd.
     container:
-      image: node:22-bookworm
+      image: node:26-bookworm
       options: --privileged --init --volume /dev:/dev --volume /mnt:/tmp
     steps:
       - uses: actions/checkout@v6
       - uses: ./.github/actions/testbed
       - run: .ci/run --shard=${{ matrix.shard }}/${{ strategy.job-total }}
       - if: matrix.shard == 1
-        run: .ci/run --newest
+        run: .ci/run --previous
 
   portable:
     strategy:

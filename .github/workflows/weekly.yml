@@ -40,7 +40,7 @@ jobs:
     timeout-minutes: 350
     # The tests need Debian's packages, and the privilege to mount filesystems and boot systemd.
     container:
-      image: node:22-bookworm
+      image: node:26-bookworm
       options: --privileged --init --volume /dev:/dev --volume /mnt:/tmp
     steps:
       - uses: actions/checkout@v6
@@ -53,7 +53,7 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 350
     container:
-      image: node:22-bookworm
+      image: node:26-bookworm
       options: --privileged --init --volume /dev:/dev --volume /mnt:/tmp
     steps:
       - uses: actions/checkout@v6
@@ -72,7 +72,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
       # This installs the pinned pnpm.
       - run: npm run build
       # Any advisory counts for a runtime dependency, and only a serious one for a tool.

@@ -3,12 +3,14 @@
  */
 
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
-import { existsSync } from "node:fs";
+import { existsSync, renameSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { delimiter, join } from "node:path";
+import { delimiter, dirname, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, inject, test } from "vitest";
+import { npmInstall } from "../../tools/run/npm-install.mjs";
+import { PREVIOUS_NODE } from "../../tools/run/platform.mjs";
 import { runCommand } from "../run-command.ts";
-import { newestNode, newestVersion } from "./newest-node.ts";
+import { previousNode } from "./previous-node.ts";
 import { oldestNode } from "./oldest-node.ts";
 import { mapBackend } from "./map-backend.ts";
 import { commandPart, quickMode } from "./suite-part.ts";
@@ -17,7 +19,7 @@ const modules = join(import.meta.dirname, "../../node_modules");
 const versions = [
   { version: "v22.19.0", node: oldestNode, part: quickMode },
   { version: process.version, node: process.execPath, part: commandPart },
-  { version: `v${newestVersion}`, node: newestNode, part: quickMode },
+  { version: `v${PREVIOUS_NODE}`, node: previousNode, part: quickMode },
 ];
 let project: string;
 
@@ -45,6 +47,27 @@ test("its types are right for a strict user without the sources", async () => {
   const types = ["--types", "node", "--typeRoots", join(modules, "@types")];
   const { code, output } = await runCommand("tsc", [...args, ...types, "my-backend.ts"], project);
   expect(code, output).toBe(0);
+});
+
+test("a store binds to a tracing channel with the oldest and the newest @types/node", async () => {
+  const source = `import { AsyncLocalStorage } from "node:async_hooks";
+import { backendChannels } from "@engenho/sdk/tracing";
+const storage = new AsyncLocalStorage<string>();
+backendChannels.get.start.bindStore(storage, ({ verb }) => verb);
+// @ts-expect-error
+backendChannels.get.start.bindStore(storage, ({ absent }) => absent);
+`;
+  await writeFile(join(project, "traced.ts"), source);
+  const oldest = join(project, "oldest/node_modules");
+  npmInstall({ dependencies: { "@types/node": "22.20.8" } }, dirname(oldest), (installed) =>
+    renameSync(installed, oldest),
+  );
+  const args = ["--noEmit", "--strict", "--module", "nodenext", "--target", "es2024"];
+  for (const root of [oldest, modules]) {
+    const types = ["--types", "node", "--typeRoots", join(root, "@types")];
+    const { code, output } = await runCommand("tsc", [...args, ...types, "traced.ts"], project);
+    expect(code, output).toBe(0);
+  }
 });
 
 test("the SDK's types need neither @types/node nor a newer lib", async () => {

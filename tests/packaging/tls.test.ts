@@ -15,7 +15,7 @@ import * as testbed from "@engenho/testbed";
 import { afterAll, beforeAll, describe, expect, inject, onTestFinished, test } from "vitest";
 import { runCommand } from "../run-command.ts";
 import { type Certificate, issue, joined } from "./certificates.ts";
-import { newestNode } from "./newest-node.ts";
+import { previousNode } from "./previous-node.ts";
 import { oldestNode } from "./oldest-node.ts";
 import { makeReleasedProject } from "./released-project.ts";
 
@@ -125,7 +125,7 @@ const deno = await testbed.serverForTests(testbed.deno);
 const runtimes = [
   ["the oldest Node", oldestNode],
   ["this Node", process.execPath],
-  ["the newest Node", newestNode],
+  ["the previous Node", previousNode],
   ...(bun ? [["Bun", bun.path] as const] : []),
   ...(deno ? [["Deno", deno.path] as const] : []),
 ] as const;

@@ -42,15 +42,15 @@ function writeReport(name: string, ...statuses: string[]): string {
 }
 
 test.for([
-  [writeReport("vitest-newest", "passed"), 0, /\n2 passed, 0 failed, 0 skipped\n$/],
-  [writeReport("vitest-newest", "skipped"), 1, /\n1 passed, 0 failed, 1 skipped\n$/],
+  [writeReport("vitest-previous", "passed"), 0, /\n2 passed, 0 failed, 0 skipped\n$/],
+  [writeReport("vitest-previous", "skipped"), 1, /\n1 passed, 0 failed, 1 skipped\n$/],
   [
-    `${writeReport("vitest-newest", "failed", "failed")}; exit 1`,
+    `${writeReport("vitest-previous", "failed", "failed")}; exit 1`,
     1,
-    /failed: a.test.ts on the newest Node: t\n.*\n1 passed, 2 failed, 0 skipped\n$/s,
+    /failed: a.test.ts on the previous Node: t\n.*\n1 passed, 2 failed, 0 skipped\n$/s,
   ],
   ["exit 1", 1, /\n1 passed, 1 failed, 0 skipped\n$/],
-] as const)(".ci/run counts the step on the newest Node (%#)", async ([step, code, ending]) => {
+] as const)(".ci/run counts the step on the previous Node (%#)", async ([step, code, ending]) => {
   const npm = `${writeReport("vitest", "passed")}; ${step}`;
   const result = await runCi({ dpkg: "", "apt-get": "", npm });
   expect(result).toEqual({ code, output: expect.stringMatching(ending) });
@@ -75,9 +75,9 @@ test.for([
   expect(steps.find(({ name }) => name === "servers")?.environment).toEqual({ CI: "true" });
 });
 
-test("`npm test -- --all` ends on the newest Node, with the test of each patch of Node", () => {
+test("`npm test -- --all` ends on the previous Node, with the test of each patch of Node", () => {
   expect(stepsOf("--all").at(-1)).toMatchObject({
-    name: "tests on the newest Node",
+    name: "tests on the previous Node",
     environment: { QUICK: "with-patches", CI: "true" },
   });
   const page = readFileSync(join(repository, "docs/architecture.md"), "utf8");

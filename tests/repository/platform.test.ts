@@ -22,7 +22,7 @@ test.each([
 test.each([
   { platform: "linux-x64", version: "v18.20.4", task: "start", needed: "20.0" },
   { platform: "linux-x64-musl", version: "v22.18.0", task: "start", needed: "22.19" },
-  { platform: "linux-x64-musl", version: "v22.19.0", task: "test", needed: "24.0" },
+  { platform: "linux-x64-musl", version: "v24.21.0", task: "test", needed: "26.0" },
 ])("$platform with Node $version is told in one line", ({ task, needed, ...machine }) => {
   const problem = platformProblem(machine, needsOf(task).node);
   expect(problem).toContain(`Node ${needed} or later is needed`);

@@ -31,7 +31,7 @@ export function fetchNode(specifier) {
   return path;
 }
 
-/** Puts Node 24 into node_modules/.bin, which is first on the PATH of every task. */
+/** Puts Node 26 into node_modules/.bin, which is first on the PATH of every task. */
 export function linkOwnNode() {
   const specifier = nodePackageFor(thisMachine());
   if (specifier === undefined) return;

@@ -18,7 +18,7 @@ export function installStages({ node, tools }) {
   const steps = isFull ? fullInstall() : smallInstall();
   // Under `npm run`, a Node that was fetched earlier starts the runner. It may be outdated.
   const isOwnNode = process.execPath.startsWith(resolve("node_modules"));
-  if (isOwnNode || !isAtLeast(process.version, node)) steps.push(setup("node", "Node 24"));
+  if (isOwnNode || !isAtLeast(process.version, node)) steps.push(setup("node", "Node 26"));
   return steps.map((step) => [step]);
 }
 

@@ -183,7 +183,7 @@ function withCi(value, stages) {
 }
 
 /**
- * @param {readonly string[]} passedArguments `--all`, `--newest`, and arguments for vitest.
+ * @param {readonly string[]} passedArguments `--all`, `--previous`, and arguments for vitest.
  * @returns {Stages}
  */
 function tests(passedArguments) {
@@ -191,20 +191,20 @@ function tests(passedArguments) {
   if (!passedArguments.includes("--all")) return selectedTests(passedArguments);
   const selection = passedArguments.filter((argument) => argument !== "--all");
   if (selection.length > 0) return withCi("true", selectedTests(selection));
-  const all = isLinux ? [...selectedTests([]), [onNewestNode([])]] : [[build], ...quickTests()];
+  const all = isLinux ? [...selectedTests([]), [onPreviousNode([])]] : [[build], ...quickTests()];
   return withCi("true", [checks(), ...all]);
 }
 
 /**
- * @param {readonly string[]} passedArguments `--newest`, and arguments for vitest. Those select
+ * @param {readonly string[]} passedArguments `--previous`, and arguments for vitest. Those select
  *   from all tests.
  * @returns {Stages}
  */
 function selectedTests(passedArguments) {
   // Coverage counts only the sources.
   const environment = { BUILT: String(!passedArguments.includes("--coverage")) };
-  const files = passedArguments.includes("--newest")
-    ? onNewestNode(passedArguments.filter((argument) => argument !== "--newest"))
+  const files = passedArguments.includes("--previous")
+    ? onPreviousNode(passedArguments.filter((argument) => argument !== "--previous"))
     : { ...testFiles(passedArguments), environment };
   return [[build], isLinux ? [servers] : [], [files]];
 }
@@ -214,15 +214,15 @@ function selectedTests(passedArguments) {
  *   tools/tests/patch-files.ts.
  * @returns {Step}
  */
-function onNewestNode(selection) {
+function onPreviousNode(selection) {
   const reports = [
     "--reporter=minimal",
     "--reporter=json",
-    "--outputFile.json=reports/vitest-newest.json",
+    "--outputFile.json=reports/vitest-previous.json",
   ];
   return {
-    name: "tests on the newest Node",
-    command: ["node", "tools/tests/on-newest-node.ts", ...reports, ...selection],
+    name: "tests on the previous Node",
+    command: ["node", "tools/tests/on-previous-node.ts", ...reports, ...selection],
     environment: { BUILT: "true", QUICK: selection.length === 0 ? "with-patches" : undefined },
     live: true,
   };
@@ -334,7 +334,7 @@ export const tasks = {
 /**
  * What a task needs before it starts.
  * @typedef {object} Needs
- * @property {string} node The oldest Node that runs it. An older one is replaced with Node 24.
+ * @property {string} node The oldest Node that runs it. An older one is replaced with Node 26.
  * @property {boolean} tools Whether it needs the development tools.
  */
 
@@ -344,5 +344,5 @@ export const tasks = {
  */
 export function needsOf(task) {
   if (task === "start" || task === "engenho") return { node: OLDEST_FOR_USERS, tools: false };
-  return { node: task === "pack" || task === "build" ? OLDEST_FOR_USERS : "24.0", tools: true };
+  return { node: task === "pack" || task === "build" ? OLDEST_FOR_USERS : "26.0", tools: true };
 }
