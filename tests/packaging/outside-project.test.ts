@@ -52,6 +52,7 @@ test("its types are right for a strict user without the sources", async () => {
 test("a store binds to a tracing channel with the oldest and the newest @types/node", async () => {
   const source = `import { AsyncLocalStorage } from "node:async_hooks";
 import { backendChannels } from "@engenho/sdk/tracing";
+export const exported = backendChannels.get;
 const storage = new AsyncLocalStorage<string>();
 backendChannels.get.start.bindStore(storage, ({ verb }) => verb);
 // @ts-expect-error
@@ -65,7 +66,11 @@ backendChannels.get.start.bindStore(storage, ({ absent }) => absent);
   const args = ["--noEmit", "--strict", "--module", "nodenext", "--target", "es2024"];
   for (const root of [oldest, modules]) {
     const types = ["--types", "node", "--typeRoots", join(root, "@types")];
-    const { code, output } = await runCommand("tsc", [...args, ...types, "traced.ts"], project);
+    const { code, output } = await runCommand(
+      "tsc",
+      [...args, ...types, "--declaration", "traced.ts"],
+      project,
+    );
     expect(code, output).toBe(0);
   }
 });

@@ -15,15 +15,6 @@ import type { TracedVerb, VerbContext, WatchEndMessage, WatchEventMessage } from
 type IsContextFirst = Parameters<Channel<true, false>["runStores"]>[0];
 
 /**
- * A TracingChannel whose context is a VerbContext, and which takes any store.
- * @inline
- */
-export type VerbChannel = TracingChannel<
-  IsContextFirst extends true ? VerbContext : unknown,
-  IsContextFirst extends true ? unknown : VerbContext
->;
-
-/**
  * One TracingChannel per verb, plus one for `close`. For example, `backendChannels.apply` consists
  * of `tracing:engenho.apply:start`, `:end`, `:asyncStart`, `:asyncEnd` and `:error`. All copies of
  * this package in a process share them.
@@ -37,7 +28,16 @@ export type VerbChannel = TracingChannel<
  *   console.log((message as VerbContext).operation),
  * );
  */
-export const backendChannels: Readonly<Record<TracedVerb, VerbChannel>> = Object.freeze({
+export const backendChannels: Readonly<
+  Record<
+    TracedVerb,
+    // With an alias here, a program that exports a channel could not emit its declarations.
+    TracingChannel<
+      IsContextFirst extends true ? VerbContext : unknown,
+      IsContextFirst extends true ? unknown : VerbContext
+    >
+  >
+> = Object.freeze({
   apply: verbChannel("apply"),
   get: verbChannel("get"),
   list: verbChannel("list"),
@@ -135,6 +135,8 @@ function listenTo<Message>(
   watchChannel.subscribe(onMessage);
   return () => watchChannel.unsubscribe(onMessage);
 }
+
+export type VerbChannel = (typeof backendChannels)[TracedVerb];
 
 function verbChannel(verb: TracedVerb): VerbChannel {
   return tracingChannel(`engenho.${verb}`);
