@@ -73,8 +73,8 @@ catalogs:
       specifier: ^4.11.1
       version: 4.11.1
     fs-native-extensions:
-      specifier: ~1.5.1
-      version: 1.5.5
+      specifier: 1.5.1
+      version: 1.5.1
     get-tsconfig:
       specifier: ^4.14.8
       version: 4.14.8
@@ -190,8 +190,8 @@ importers:
         specifier: ^4.11.1
         version: 4.11.1
       fs-native-extensions:
-        specifier: ~1.5.1
-        version: 1.5.5(bare-url@2.7.0)
+        specifier: 1.5.1
+        version: 1.5.1(bare-url@2.7.0)
       get-tsconfig:
         specifier: ^4.14.8
         version: 4.14.8
@@ -451,7 +451,7 @@ importers:
         version: link:../sdk
       fs-native-extensions:
         specifier: 'catalog:'
-        version: 1.5.5(bare-url@2.7.0)
+        version: 1.5.1(bare-url@2.7.0)
     devDependencies:
       '@engenho/conformance':
         specifier: workspace:^
@@ -512,7 +512,7 @@ importers:
         version: 1.14.7
       fs-native-extensions:
         specifier: 'catalog:'
-        version: 1.5.5(bare-url@2.7.0)
+        version: 1.5.1(bare-url@2.7.0)
     devDependencies:
       '@engenho/conformance':
         specifier: workspace:^
@@ -534,7 +534,7 @@ importers:
         version: 0.16.3
       fs-native-extensions:
         specifier: 'catalog:'
-        version: 1.5.5(bare-url@2.7.0)
+        version: 1.5.1(bare-url@2.7.0)
     devDependencies:
       '@engenho/conformance':
         specifier: workspace:^
@@ -2971,8 +2971,8 @@ packages:
     resolution: {integrity: sha512-Z4XaCL6dUDHfP/jT25jJKMmtxvuwbkrD1vNSMFlo9lNLY2c5FHYSQgHPRZUjAB26TpDEoW9HCOgplrdbaPV/ew==}
     engines: {node: '>=14.14'}
 
-  fs-native-extensions@1.5.5:
-    resolution: {integrity: sha512-4NuXnoXHdw6IeYb+5czkX23Jb9nZWZJ5+pvA3ixJtQ7EPrZUSRT4rk5UYkpDYtXiQNzC6mFOpLoJ6bT+I8K5cw==}
+  fs-native-extensions@1.5.1:
+    resolution: {integrity: sha512-abjiHKkYdcH5M9ikBEJb0MKb/fEpPtZx/yfLHzTptvUAoiFayX0tIe0BTLBU4SAoRyjZLzA0dP1Rn2p0+QRyVg==}
 
   fsevents@2.3.3:
     resolution: {integrity: sha512-5xoDfX+fL7faATnagmWPpbFtwh/R77WmMMqqHGS65C3vvB0YHrgF+B1YmZ3441tMj5n63k0212XNoJwzlhffQw==}
@@ -5722,7 +5722,7 @@ snapshots:
       jsonfile: 6.2.1
       universalify: 2.0.1
 
-  fs-native-extensions@1.5.5(bare-url@2.7.0):
+  fs-native-extensions@1.5.1(bare-url@2.7.0):
     dependencies:
       require-addon: 1.3.0(bare-url@2.7.0)
       which-runtime: 1.4.0

@@ -52,8 +52,8 @@ catalog:
   esbuild: 0.28.2
   # Version 5 draws other values from the same seed, so released replay commands would run other cases.
   fast-check: ^4.11.1
-  # The Linux build of 1.6 calls fcntl64, which musl lacks, so file locks would not work on Alpine.
-  fs-native-extensions: ~1.5.1
+  # From 1.5.5 on, the Linux build calls fcntl64, which musl lacks, so a file lock crashes Node on Alpine.
+  fs-native-extensions: 1.5.1
   get-tsconfig: ^4.14.8
   js-yaml: 5.7.1
   junit2json: 4.0.0

@@ -20,9 +20,8 @@ updates:
       # Version 5 draws other values from a seed, which would change released replay commands.
       - dependency-name: fast-check
         update-types: ["version-update:semver-major"]
-      # Version 1.6 does not load on musl.
+      # Later versions than 1.5.1 crash on musl.
       - dependency-name: fs-native-extensions
-        versions: ["1.6.x"]
       # The API reference needs an older major version than the packages do.
       - dependency-name: typescript
         update-types: ["version-update:semver-major"]
