@@ -15,7 +15,7 @@ jobs:
       fail-fast: false
       matrix:
         # The oldest supported version and the current one.
-        node: ["22.19", "24"]
+        node: ["22.19", "26"]
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
