@@ -29,6 +29,8 @@ import { engenho, names } from "./support.ts";
 const server = await serverForTests(kubeApiserver);
 const controllers = await serverForTests(kubeControllerManager);
 
+const kills = Array.from({ length: process.env["SOAK"] === "true" ? 10 : 1 }, (_, at) => at + 1);
+
 const shop = "/api/v1/namespaces/shop";
 const widgets = "/apis/example.com/v1/namespaces/shop/widgets";
 const definitions = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
@@ -267,14 +269,16 @@ describe.skipIf(server === undefined || controllers === undefined)(
       expect(await admin.names(widgets)).toEqual(["one"]);
     });
 
-    test("loses no acknowledged write when the face is killed under load, and recovers", async () => {
-      const acknowledged = new Map<string, string>();
+    const acknowledged = new Map<string, string>();
+
+    // One test for each kill, so that the soak's kills do not share a time limit.
+    test.for(kills)("takes writes again after kill %i of the face under load", async (kill) => {
       let isWriting = true;
       const write = async (writer: number): Promise<void> => {
         // The writers use two parts of the mix.
         const namespace = writer % 2 === 0 ? "shop" : "default";
         for (let round = 0; isWriting; round++) {
-          const name = `load-${writer}-${round}`;
+          const name = `load-${kill}-${writer}-${round}`;
           const path = `/api/v1/namespaces/${namespace}/configmaps`;
           const { code, body } = await admin.send("POST", path, configMap(name));
           if (code === 201) acknowledged.set(name, body.metadata.resourceVersion);
@@ -288,16 +292,18 @@ describe.skipIf(server === undefined || controllers === undefined)(
           .toBeGreaterThan(wanted);
       };
       try {
-        for (let kill = 0; kill < (process.env["SOAK"] === "true" ? 10 : 1); kill++) {
-          await moreWrites();
-          await stopFace("SIGKILL");
-          await startAgain();
-        }
+        await moreWrites();
+        await stopFace("SIGKILL");
+        await startAgain();
         await moreWrites();
       } finally {
         isWriting = false;
         await Promise.all(writers);
       }
+    });
+
+    test("has lost no acknowledged write in those kills, and its controllers recover", async () => {
+      expect(acknowledged.size).toBeGreaterThan(0);
       const stored = async (): Promise<Record<string, string>> => {
         const { items } = await admin.get("/api/v1/configmaps");
         return Object.fromEntries(
