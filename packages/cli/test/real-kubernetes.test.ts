@@ -20,7 +20,7 @@ import {
   startControlPlaneOn,
   type Workspace,
 } from "@engenho/testbed";
-import { afterAll, describe, expect, onTestFinished, test } from "vitest";
+import { afterAll, beforeEach, describe, expect, onTestFinished, test } from "vitest";
 import { openStore } from "../src/stores/open-store.ts";
 import { selfSignedCertificate } from "../src/server/self-signed-certificate.ts";
 import { Api, type ApiObject, patiently, startFace, writeCertificate } from "./real-plane.ts";
@@ -122,6 +122,12 @@ describe.skipIf(server === undefined || controllers === undefined)(
     async function startAgain(): Promise<void> {
       face = (await startFace(workspace, [file("cluster.yaml")])).process;
     }
+
+    // Without a cluster, the later tests would wait out their polls before any error is shown.
+    beforeEach(({ task }) => {
+      const isFirst = task === task.suite?.tasks[0];
+      if (!isFirst && admin === undefined) throw new Error("the first test started no cluster");
+    });
 
     test("starts, with TLS, on a store that the simulated API has filled", async () => {
       if (server === undefined || controllers === undefined) return;
