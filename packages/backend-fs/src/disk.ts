@@ -7,6 +7,7 @@ import { syncFileOperations } from "./commit/sync-file-operations.ts";
 import type { PlatformEvidence } from "./evidence/platform-evidence.ts";
 import { type FileOperations, fileOperations } from "./file-operations.ts";
 import { appendRunner } from "./journal/append-runner.ts";
+import type { Modes } from "./modes.ts";
 import type { Owner } from "./ownership.ts";
 
 /**
@@ -22,6 +23,8 @@ export interface Disk {
   readonly gatherEvidence?: (root: string) => Promise<PlatformEvidence>;
   /** Who gets new entries, if not the user of this process. */
   readonly owner?: Owner | undefined;
+  /** The modes of new entries. Default: only their owner has access. */
+  readonly modes?: Modes | undefined;
 }
 
 /** The real disk, with worker threads for writes. */

@@ -77,7 +77,7 @@ export class DurableTree {
    */
   constructor(
     root: string,
-    { operations, makeRunner, owner }: Disk,
+    { operations, makeRunner, owner, modes }: Disk,
     syncs: boolean,
     sentinel?: Sentinel,
     isSoleWriter = true,
@@ -85,9 +85,9 @@ export class DurableTree {
     this.#isSoleWriter = isSoleWriter;
     this.root = root;
     this.#syncs = syncs;
-    this.#place = { root, operations, sentinel, owner };
-    this.#runner = makeRunner({ root, syncs, sentinel, owner });
-    this.#appender = makeRunner({ root, syncs, sentinel, owner, inOrder: true });
+    this.#place = { root, operations, sentinel, owner, modes };
+    this.#runner = makeRunner({ root, syncs, sentinel, owner, modes });
+    this.#appender = makeRunner({ root, syncs, sentinel, owner, modes, inOrder: true });
     this.#commits = new GroupCommit((changes) => this.#commitBatch(changes), maxBatchesInFlight);
   }
 
@@ -290,7 +290,7 @@ export class DurableTree {
   async clearDirectory(directory: string): Promise<void> {
     try {
       await this.removeDirectory(directory);
-      await makeOwnedDirectory(this.#place.operations, this.absolute(directory), this.#place.owner);
+      await makeOwnedDirectory(this.#place, this.absolute(directory));
     } catch (error) {
       throw fsError(error, `empty ${this.absolute(directory)}`);
     }

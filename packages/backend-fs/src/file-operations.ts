@@ -4,7 +4,6 @@ import * as fs from "node:fs";
 import { lstat, mkdir, rename, rm, rmdir, unlink } from "node:fs/promises";
 import { promisify } from "node:util";
 import { errnoOf } from "./errno.ts";
-import { fileMode } from "./modes.ts";
 import { isWindows, timeStep, whenNotInUse } from "./windows.ts";
 
 /** An open file or directory. */
@@ -26,7 +25,7 @@ export interface FileOperations {
   /** Returns `device:inode`, or undefined if the path does not exist. */
   identify(path: string): Promise<string | undefined>;
   /** Creates a file and opens it for writing. Fails with EEXIST if it exists. */
-  create(path: string): Promise<OpenFile>;
+  create(path: string, mode: number): Promise<OpenFile>;
   openDirectory(path: string): Promise<OpenFile>;
   /** Opens an existing file to fsync it or to set its mtime. */
   openFile(path: string): Promise<OpenFile>;
@@ -97,8 +96,8 @@ export const fileOperations: FileOperations = {
       return nothingIfMissing(error);
     }
   },
-  async create(path) {
-    return { path, descriptor: await open(path, createFlags, fileMode) };
+  async create(path, mode) {
+    return { path, descriptor: await open(path, createFlags, mode) };
   },
   async openDirectory(path) {
     return { path, descriptor: await open(path, directoryFlags) };

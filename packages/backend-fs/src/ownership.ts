@@ -4,7 +4,7 @@ import { existsSync, fchownSync, lstatSync, readFileSync, realpathSync } from "n
 import { join } from "node:path";
 import type { FileOperations, OpenFile } from "./file-operations.ts";
 import { metaFile } from "./internal-directories.ts";
-import { directoryMode } from "./modes.ts";
+import { type Modes, privateModes } from "./modes.ts";
 
 export interface Owner {
   readonly uid: number;
@@ -48,13 +48,18 @@ export function giveToOwner(created: OpenFile, owner: Owner | undefined): void {
   }
 }
 
+interface Creator {
+  readonly operations: FileOperations;
+  readonly owner?: Owner | undefined;
+  readonly modes?: Modes | undefined;
+}
+
 /** Fails with EEXIST, and changes nothing, if the directory exists. */
 export async function makeOwnedDirectory(
-  operations: FileOperations,
+  { operations, owner, modes = privateModes }: Creator,
   path: string,
-  owner: Owner | undefined,
 ): Promise<void> {
-  await operations.makeDirectory(path, directoryMode);
+  await operations.makeDirectory(path, modes.directory);
   if (owner === undefined) return;
   const created = await operations.openDirectory(path);
   giveToOwner(created, owner);

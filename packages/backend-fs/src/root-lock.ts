@@ -12,7 +12,7 @@ import { identityOf } from "./file-operations.ts";
 import { errnoOf } from "./errno.ts";
 import { fsError } from "./fs-error.ts";
 import { metaFile } from "./internal-directories.ts";
-import { fileMode } from "./modes.ts";
+import { modesOf } from "./modes.ts";
 import { giveToOwner, otherOwnerOf } from "./ownership.ts";
 
 /**
@@ -123,7 +123,8 @@ async function openOrMake(path: string, root: string): Promise<number> {
     if (errnoOf(error) !== "ENOENT") throw error;
   }
   try {
-    const made = await openFile(path, openFlags | constants.O_CREAT | constants.O_EXCL, fileMode);
+    const flags = openFlags | constants.O_CREAT | constants.O_EXCL;
+    const made = await openFile(path, flags, modesOf(root).file);
     giveToOwner({ path, descriptor: made }, otherOwnerOf(root));
     return made;
   } catch (error) {

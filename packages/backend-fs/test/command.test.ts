@@ -59,9 +59,10 @@ async function run(args: readonly string[]): Promise<Run> {
   return { status, output, complaint };
 }
 
-/** A closed store with one resource, one corrupt file and one foreign file. */
+/** A closed store with one resource, one corrupt file and one foreign file. Its group may read. */
 async function usedRoot(): Promise<string> {
   const root = makeDirectory();
+  chmodSync(root, 0o2750);
   const backend = await open(root, { faceName: "kubernetes" });
   for (const name of ["a", "b"]) await backend.apply("yaml", podManifest(name));
   await backend.close();

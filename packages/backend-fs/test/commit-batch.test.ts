@@ -51,7 +51,7 @@ test.each<[phase: string, (operations: FileOperations) => Partial<FileOperations
   [
     "written",
     ({ create }) => ({
-      create: (path) => (path.endsWith("_tmp/1") ? failure("EACCES") : create(path)),
+      create: (path, mode) => (path.endsWith("_tmp/1") ? failure("EACCES") : create(path, mode)),
     }),
   ],
   [

@@ -57,7 +57,7 @@ export class DiskWithDeaths {
   /** Writes a file as an external program would, without fsync. */
   async write(path: string, bytes: Uint8Array): Promise<void> {
     const { create, write, close, rename } = this.#disk.operations;
-    const temporary = await create(join(this.root, "other"));
+    const temporary = await create(join(this.root, "other"), 0o600);
     await write(temporary, bytes);
     await close(temporary);
     await rename(temporary.path, join(this.root, path));

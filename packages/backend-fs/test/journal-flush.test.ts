@@ -136,9 +136,9 @@ test("a write stays pending if its whole batch is refused", async () => {
 
 test("a writer does not wait for a backlog of files that cannot be written", async () => {
   const { journal } = openJournal({
-    async create(path) {
+    async create(path, mode) {
       if (path.includes("/_tmp/")) throw injected("ENOSPC");
-      return directOperations.create(path);
+      return directOperations.create(path, mode);
     },
   });
   const bytes = new Uint8Array(65 * 1024 * 1024);

@@ -46,7 +46,7 @@ async function leftBehind(): Promise<{ readonly root: string; readonly disk: Rec
     let bytes = Buffer.from(header);
     for (const change of changes)
       bytes = Buffer.concat([bytes, encodeAppend([recordOf(change)], mark, bytes.length)]);
-    const file = await create(join(root, "_journal", String(index + 1)));
+    const file = await create(join(root, "_journal", String(index + 1)), 0o600);
     await write(file, bytes);
     await sync(file);
     await close(file);

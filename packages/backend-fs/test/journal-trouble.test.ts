@@ -81,9 +81,9 @@ function fullUntilGone(name: string): FileOperations & { fill(): void } {
   return {
     ...fileOperations,
     fill: () => void (isFull = true),
-    async create(path) {
+    async create(path, mode) {
       if (isFull && path.includes("/_tmp/")) throw noSpace();
-      return fileOperations.create(path);
+      return fileOperations.create(path, mode);
     },
     async unlink(path) {
       await fileOperations.unlink(path);

@@ -287,10 +287,10 @@ describe("a leftover journal", () => {
     let isFull = true;
     const operations: FileOperations = {
       ...fileOperations,
-      async create(path) {
+      async create(path, mode) {
         if (isFull && path.includes("/_tmp/"))
           throw Object.assign(new Error("injected"), { code: "ENOSPC" });
-        return fileOperations.create(path);
+        return fileOperations.create(path, mode);
       },
       async unlink(path) {
         await fileOperations.unlink(path);

@@ -52,7 +52,8 @@ export class ObservedOperations {
       entryKind: below.entryKind,
       lengthOf: below.lengthOf,
       identify: below.identify,
-      create: (path) => this.#step({ operation: "create", path }, () => below.create(path)),
+      create: (path, mode) =>
+        this.#step({ operation: "create", path }, () => below.create(path, mode)),
       openDirectory: (path) =>
         this.#step({ operation: "openDirectory", path }, () => below.openDirectory(path)),
       openFile: (path) => this.#step({ operation: "openFile", path }, () => below.openFile(path)),

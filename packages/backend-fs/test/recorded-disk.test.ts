@@ -10,7 +10,7 @@ test("synced bytes survive, and bytes appended to them are lost, torn or kept", 
   const [place, survivors] = [makeDirectory(), makeDirectory()];
   const disk = new RecordedDisk(place);
   const { create, openDirectory, writeAt, sync, close } = disk.operations;
-  const file = await create(join(place, "log"));
+  const file = await create(join(place, "log"), 0o600);
   await writeAt(file, Buffer.from("synced"), 0);
   await sync(file);
   const directory = await openDirectory(place);

@@ -83,8 +83,8 @@ export class RecordedDisk {
    */
   readonly operations: FileOperations = {
     ...direct,
-    create: async (path) => {
-      const file = await direct.create(path);
+    create: async (path, mode) => {
+      const file = await direct.create(path, mode);
       this.#parent(path).names.set(basename(path), { content: noContent, safe: undefined });
       return file;
     },

@@ -10,6 +10,8 @@ import { syncDirectory, writeOutputFile } from "@engenho/sdk/internal";
 import { admit, defaultDurability } from "../evidence/admission.ts";
 import { encodeProfile, profileOf, readProfile } from "../evidence/platform-profile.ts";
 import { fsError, unlessMissing } from "../fs-error.ts";
+import { modesOf } from "../modes.ts";
+import { otherOwnerOf } from "../ownership.ts";
 import { isWindows } from "../windows.ts";
 import type { Command, Request } from "./command.ts";
 import { platformSections } from "./platform-sections.ts";
@@ -29,9 +31,13 @@ export const bless: Command = {
     const { target, exists } = await targetOf(profile, root, force);
     const evidence = await probeRoot(root);
     const admission = admit(root, evidence, durability);
+    const mode = profileMode(await existingDirectory(root));
     // If a file has appeared at the target in the meantime, it may not be a profile: do not replace
     // it.
-    await writeProfile(target, encodeProfile(profileOf(evidence, admission)), exists);
+    await writeProfile(target, encodeProfile(profileOf(evidence, admission)), {
+      mode,
+      replaces: exists,
+    });
     return {
       status: 0,
       lines: {
@@ -83,9 +89,18 @@ async function assertProfile(path: string): Promise<void> {
   }
 }
 
-async function writeProfile(path: string, text: string, replaces: boolean): Promise<void> {
+/** The mode of the store's files, unless root writes a profile that another user must read. */
+function profileMode(root: string): number {
+  return otherOwnerOf(root) === undefined ? modesOf(root).file : 0o644;
+}
+
+async function writeProfile(
+  path: string,
+  text: string,
+  options: { readonly mode: number; readonly replaces: boolean },
+): Promise<void> {
   try {
-    const isWritten = await writeOutputFile(path, text, { mode: 0o644, replaces });
+    const isWritten = await writeOutputFile(path, text, options);
     if (!isWritten) throw alreadyExists(path);
     // Windows cannot fsync a directory.
     if (!isWindows) await syncDirectory(dirname(path));

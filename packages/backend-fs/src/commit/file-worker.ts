@@ -4,6 +4,7 @@
 
 import { readdirSync } from "node:fs";
 import { parentPort, workerData } from "node:worker_threads";
+import type { Modes } from "../modes.ts";
 import type { Owner } from "../ownership.ts";
 import type { PackedFiles } from "../reading/file-pack.ts";
 import { type Listing, listingOf } from "../reading/listing.ts";
@@ -19,6 +20,7 @@ export interface WorkerPlace {
   readonly syncs: boolean;
   readonly sentinel?: Sentinel | undefined;
   readonly owner?: Owner | undefined;
+  readonly modes?: Modes | undefined;
   /** Whether jobs run one at a time, in submission order. By default they run concurrently. */
   readonly inOrder?: boolean;
 }

@@ -12,7 +12,6 @@ import {
   secondsOf,
   writeFlags,
 } from "../file-operations.ts";
-import { fileMode } from "../modes.ts";
 import { whenNotInUse } from "../windows.ts";
 
 /** Constructing an ENOENT error costs more than the system call. */
@@ -31,8 +30,8 @@ export const syncFileOperations: FileOperations = {
     const found = fs.lstatSync(path, { bigint: true, ...absentIsNoError });
     return found && identityOf(found);
   },
-  async create(path) {
-    return { path, descriptor: fs.openSync(path, createFlags, fileMode) };
+  async create(path, mode) {
+    return { path, descriptor: fs.openSync(path, createFlags, mode) };
   },
   async openDirectory(path) {
     return { path, descriptor: fs.openSync(path, directoryFlags) };
