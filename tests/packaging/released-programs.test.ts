@@ -162,7 +162,9 @@ test("the fifth release's list of known failures still covers its bug", ofSuite,
 const templates = new Map<string, { release: string; template: string }>();
 for (const { name: release, directory } of standardRecordings(repository))
   for (const template of readdirSync(join(directory, "programs")))
-    templates.set(contentOf(join(directory, "programs", template)), { release, template });
+    // That one drops a statement's values, so it can only read (recorded-servers.test.ts).
+    if (release !== "007-d9d656e7" || template !== "postgres")
+      templates.set(contentOf(join(directory, "programs", template)), { release, template });
 
 /** Reaches each call of a driver. The rest of a smoke run would repeat the newest template's. */
 const ofOlderTemplates = partWith("CORE-08[02]", "WATCH-003", "SNAP-014", "EXT-001");

@@ -5,6 +5,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { openStore } from "@engenho/cli";
 import { createEtcdFace } from "@engenho/etcd-face";
+import type { StoreBackend } from "@engenho/sdk";
 import { mysql, postgres, serverForTests, startMysql, startPostgres } from "@engenho/testbed";
 import { afterAll, assert, describe, expect, test } from "vitest";
 import { Client } from "../../packages/etcd-face/test/client.ts";
@@ -58,30 +59,48 @@ describe.for(standardRecordings(repository))("the release $name", ({ directory }
   });
 });
 
-const withPostgresTemplate = standardRecordings(repository).filter(({ directory }) =>
-  existsSync(join(directory, "programs/postgres")),
+/** Its PostgreSQL template drops a statement's values. */
+const withoutValues = "007-d9d656e7";
+
+const withPostgresTemplate = standardRecordings(repository).filter(
+  ({ name, directory }) =>
+    name !== withoutValues && existsSync(join(directory, "programs/postgres")),
 );
+
+const currentTemplate = join(repository, "packages/conformance/templates/postgres/src");
+
+function openWith(template: string, address: string): Promise<StoreBackend> {
+  return openStore(address.replace(/^\w+/, "my-backend"), {
+    backends: [`my-backend=${template}/plugin.ts`],
+    create: false,
+  });
+}
 
 test.skipIf(!postgresServer).for(withPostgresTemplate)(
   "the PostgreSQL template of the release $name shares its tables with today's",
   async ({ directory }) => {
     const { dump, snapshot } = readData(directory, "postgres-template");
     const address = await loadDump(dump);
-    const open = (template: string) =>
-      openStore(address.replace(/^\w+/, "my-backend"), {
-        backends: [`my-backend=${template}/plugin.ts`],
-        create: false,
-      });
     const released = join(directory, "programs/postgres");
-    const current = join(repository, "packages/conformance/templates/postgres/src");
     for (const [writer, reader] of [
-      [released, current],
-      [current, released],
+      [released, currentTemplate],
+      [currentTemplate, released],
     ] as const) {
-      await using other = await open(reader);
-      await expectWholeAndWritable(() => open(writer), snapshot);
+      await using other = await openWith(reader, address);
+      await expectWholeAndWritable(() => openWith(writer, address), snapshot);
       expect((await other.list("Secret", "shop", "json")).items).toHaveLength(1);
       await other.restore(Buffer.from(snapshot, "base64"));
     }
   },
 );
+
+test.skipIf(!postgresServer)("the PostgreSQL template of 0.1.0 only reads its tables", async () => {
+  const directory = join(import.meta.dirname, withoutValues);
+  const { dump, snapshot } = readData(directory, "postgres-template");
+  const address = await loadDump(dump);
+  await using reader = await openWith(join(directory, "programs/postgres"), address);
+  const restoring = reader.restore(Buffer.from(snapshot, "base64"));
+  await expect(restoring).rejects.toMatchObject({ code: "internal", outcome: "none" });
+  await expectWholeAndWritable(() => openWith(currentTemplate, address), snapshot);
+  expect((await reader.list("Secret", "shop", "json")).items).toHaveLength(1);
+});

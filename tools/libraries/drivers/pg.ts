@@ -6,7 +6,6 @@ import { Client } from "pg";
 export const plugin: SqlPlugin = createSqlPlugin({
   ...postgresDialect,
   scheme: "pg",
-  supportsValues: true,
   async connect({ host, port, user, password, database, signal }) {
     const db = new Client({ host, port, user, password, database });
     db.on("error", () => {}); // the next statement fails too

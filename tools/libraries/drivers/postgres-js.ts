@@ -6,7 +6,6 @@ import postgres from "postgres";
 export const plugin: SqlPlugin = createSqlPlugin({
   ...postgresDialect,
   scheme: "pg",
-  supportsValues: true,
   async connect({ host, port, user, password, database, signal }) {
     const pool = postgres({ host, port, user, password, database, max: 1, onnotice() {} });
     const end = (): Promise<void> => pool.end({ timeout: 0 });

@@ -1,5 +1,6 @@
 /** What the SDK's own dialects do beyond the members of `SqlSystem`. */
 
+import type { Buffer } from "node:buffer";
 import type { Settings } from "./address.ts";
 import type { SqlSystem, SqlValue } from "./sql-system.ts";
 
@@ -22,15 +23,19 @@ export interface DialectRules {
   /** Returns the request that starts a transaction. */
   begin(settings: Settings): string;
   /** Set if values must be part of a statement's text. A request can then have many statements. */
-  readonly literal?: (value: SqlValue) => string;
-  /** With `literal`: how bytes stay out of a statement's text, if the system supports values. */
-  readonly bytes?: {
-    /** The placeholder for a value. Indexes start at 0. */
-    parameter(index: number): string;
-    /** An expression that keeps the bytes of its `?` in a variable, until the transaction ends. */
-    setVariable(index: number): string;
-    /** An expression for those bytes. */
-    variable(index: number): string;
+  readonly inline?: {
+    literal(value: Exclude<SqlValue, Buffer>): string;
+    /** How bytes stay out of that text, because they may be Secrets. */
+    readonly bytes: {
+      /** The placeholder for a value. Indexes start at 0. */
+      parameter(index: number): string;
+      /** An expression that keeps the bytes of its `?` in a variable, for this transaction. */
+      setVariable(index: number): string;
+      /** An expression for those bytes. */
+      variable(index: number): string;
+      /** A query that has a row only if the bytes of its `?` have arrived as a parameter. */
+      readonly probe: string;
+    };
   };
   /** Values of an error's `code` or `errno` when a wait for a lock has reached its limit. */
   readonly lockTimeouts: readonly (string | number)[];

@@ -55,11 +55,9 @@ export class SqlError extends BackendError {
   }
 }
 
-/** Some clients quote a statement's values in messages, with bytes in hexadecimal or base64. */
+/** Some clients quote a statement's values in messages, with bytes in hexadecimal. */
 function withoutBytes(text: string): string {
-  return text
-    .replaceAll(/decode\('[^']*/g, "decode('***")
-    .replaceAll(/[\da-f]+/gi, (digits) => (digits.length < 32 ? digits : "***"));
+  return text.replaceAll(/[\da-f]+/gi, (digits) => (digits.length < 32 ? digits : "***"));
 }
 
 export function means(error: unknown, meaning: Meaning): error is SqlError {

@@ -16,8 +16,9 @@ import type { SqlValue } from "./sql-system.ts";
  * Describes PostgreSQL, for any client library. Spread it into the argument of `createSqlPlugin`.
  * The default port is 5432, and the password comes from `PGPASSWORD`.
  *
- * If `query` gets no values, its text may have several statements: send it as one simple query. Set
- * `supportsValues`, and send any values as parameters, to keep manifests out of the server's log.
+ * If `query` gets no values, its text may have several statements: send it as one simple query.
+ * Send any values as parameters, which keeps manifests out of the server's log. Otherwise every
+ * write fails with `internal`.
  */
 export const postgresDialect: SqlDialect = defineDialect(
   {
@@ -49,12 +50,18 @@ export const postgresDialect: SqlDialect = defineDialect(
   {
     setUp: awaitTables,
     begin,
-    literal,
-    bytes: {
-      parameter: (index) => `$${index + 1}`,
-      // set_config returns the value, which the client does not need.
-      setVariable: (index) => `set_config('engenho.v${index}', encode(?, 'base64'), true) IS NULL`,
-      variable: (index) => `decode(current_setting('engenho.v${index}'), 'base64')`,
+    inline: {
+      literal,
+      bytes: {
+        parameter: (index) => `$${index + 1}`,
+        // set_config returns the value, which the client does not need.
+        setVariable: (index) =>
+          `set_config('engenho.v${index}', encode(?, 'base64'), true) IS NULL`,
+        variable: (index) => `decode(current_setting('engenho.v${index}'), 'base64')`,
+        // A client that fills values in by itself leaves no placeholder in the text.
+        probe:
+          "SELECT 1 AS bound WHERE length(?::bytea) > 0 AND strpos(current_query(), '$' || '1') > 0",
+      },
     },
     lockTimeouts: ["55P03"],
   },
@@ -86,11 +93,10 @@ function begin(settings: Settings): string {
  *
  * No literal has a backslash or a quote inside, so the server's escaping mode does not matter.
  */
-function literal(value: SqlValue): string {
+function literal(value: Exclude<SqlValue, Buffer>): string {
   if (value === null) return "NULL";
   if (typeof value === "bigint") return `(${value})`;
-  if (typeof value !== "string") return `decode('${value.toString("base64")}', 'base64')`;
   // The SDK's own strings all match, but some are read back from the tables.
   if (/^[\w!%()*./~-]*$/.test(value)) return `'${value}'`;
-  return `convert_from(${literal(Buffer.from(value))}, 'UTF8')`;
+  return `convert_from(decode('${Buffer.from(value).toString("base64")}', 'base64'), 'UTF8')`;
 }

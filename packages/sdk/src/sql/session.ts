@@ -28,15 +28,12 @@ export class Session {
   #socket: Socket | undefined;
   /** Statements that will share the next request. */
   #queued = { text: "", extraMs: 0 };
-  /** Undefined if bytes are sent like any other value. */
-  readonly #bytes: DialectRules["bytes"];
   /** The expressions for the bytes that this transaction has uploaded. */
   #uploaded = new WeakMap<Buffer, string>();
 
   constructor(system: SqlSystem, settings: Settings) {
     this.#system = system;
     this.#rules = rulesOf(system);
-    this.#bytes = system.supportsValues === true ? this.#rules.bytes : undefined;
     this.#settings = settings;
   }
 
@@ -73,7 +70,7 @@ export class Session {
 
   /** Whether statements can share a request. */
   get canQueue(): boolean {
-    return this.#rules.literal !== undefined;
+    return this.#rules.inline !== undefined;
   }
 
   async begin(): Promise<void> {
@@ -86,7 +83,7 @@ export class Session {
    * Call it before taking a lock, which a client that vanishes amid parameters would keep.
    */
   async upload(buffers: readonly Buffer[]): Promise<void> {
-    const rules = this.#bytes;
+    const rules = this.#rules.inline?.bytes;
     if (rules === undefined) return;
     const numbered = buffers.map((buffer, index) => ({ buffer, index }));
     for (const { items, bytes } of partsOf(requestBytes, numbered, ({ buffer }) => buffer.length)) {
@@ -146,17 +143,17 @@ export class Session {
   }
 
   #withLiterals(sql: string, values: SqlValue[]): { statement: string; parameters: SqlValue[] } {
-    const { literal } = this.#rules;
-    if (literal === undefined || values.length === 0) return { statement: sql, parameters: values };
+    const { inline } = this.#rules;
+    if (inline === undefined || values.length === 0) return { statement: sql, parameters: values };
     const parameters: SqlValue[] = [];
     let index = 0;
     const statement = sql.replaceAll("?", () => {
       const value = values[index++] ?? null;
-      if (this.#bytes === undefined || !(value instanceof Uint8Array)) return literal(value);
+      if (!(value instanceof Uint8Array)) return inline.literal(value);
       const uploaded = this.#uploaded.get(value);
       if (uploaded !== undefined) return uploaded;
       parameters.push(value);
-      return this.#bytes.parameter(parameters.length - 1);
+      return inline.bytes.parameter(parameters.length - 1);
     });
     return { statement, parameters };
   }

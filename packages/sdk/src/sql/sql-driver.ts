@@ -4,6 +4,7 @@ import { PageSize } from "../backend/async/page-size.ts";
 import { batchWrites, type Driver, type LogHead, withPolling } from "../backend/index.ts";
 import { BackendError } from "../contract/index.ts";
 import type { Settings } from "./address.ts";
+import { checkValues } from "./check-values.ts";
 import { Connection } from "./connection.ts";
 import { awaitHead, readHead, type Store } from "./head.ts";
 import { partBytes, partRows } from "./parts.ts";
@@ -25,11 +26,14 @@ export function createSqlDriver(system: SqlSystem, settings: Settings, create: b
   const forWrites = new Connection(system, settings);
   const trimming = setInterval(trimQuietStore, trimEveryMs).unref();
   let isPrepared = false;
+  let passesValues = false;
   let hasWritten = false;
   /** The error of a commit that may still be on its way. */
   let lostCommit: BackendError | undefined;
 
   async function write<Result>(work: (session: Session) => Promise<Result>): Promise<Result> {
+    if (!passesValues) await forWrites.run((session) => checkValues(session, system));
+    passesValues = true;
     hasWritten = true;
     try {
       return await forWrites.transaction(work);

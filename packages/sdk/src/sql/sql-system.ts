@@ -22,11 +22,7 @@ export interface SqlSystem<Parameters extends object = object> {
    * TLS is refused before a password is sent.
    */
   readonly supportsTls?: boolean;
-  /**
-   * With `postgresDialect`, set it if `query` passes its `values` to the server as the parameters
-   * `$1`, `$2` and so on. Default: false, and manifests are then part of a statement's text, which
-   * the server logs if the statement fails.
-   */
+  /** @deprecated It has no effect. The SDK finds out whether `query` passes its values. */
   readonly supportsValues?: boolean;
   /** Opens one connection and logs in. It must not be a pool, reconnect, or resend a statement. */
   connect(login: SqlLogin<Parameters>): Promise<SqlConnection>;
@@ -106,7 +102,8 @@ export interface SqlConnection {
   /**
    * Runs a statement, which has a `?` for each value. For a `SELECT`, returns an array with an
    * object for each row, keyed by column name. Other results are ignored. With `mysqlDialect`,
-   * `SHOW` returns rows too. For `postgresDialect`, see {@link SqlSystem.supportsValues}.
+   * `SHOW` returns rows too. With `postgresDialect`, the placeholders are `$1`, `$2` and so on, and
+   * the values must reach the server as parameters.
    */
   query(sql: string, values: SqlValue[]): Promise<unknown>;
   /** Logs out. It may be called during a statement. The SDK neither waits nor reports a failure. */

@@ -7,7 +7,6 @@ export const plugin: SqlPlugin = createSqlPlugin({
   ...postgresDialect,
   scheme: "my-backend",
   supportsTls: true,
-  supportsValues: true, // keeps manifests out of the server's log
   async connect({ openSocket, host, port, user, password, database, tls }) {
     const socket = openSocket();
     const db = new Client({
