@@ -169,6 +169,7 @@ const namesByFolder: Readonly<Record<string, readonly string[]>> = {
     "cluster-file",
     "damaged-manifest",
     "damaged-takeover",
+    "encrypted-kinds",
     "etcd-handover",
     "etcd-tools",
     "etcd-url",

@@ -2,7 +2,6 @@
 
 import { copyFile, rename, rm, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { encodeEnvelope } from "@engenho/sdk";
 import { describe, expect, test } from "vitest";
 import { connect } from "../src/kinds/client.ts";
 import { openStore } from "../src/stores/open-store.ts";
@@ -93,22 +92,6 @@ test("a command that reads does not finish a deletion", async () => {
   await expect.poll(() => names("ns", url), { timeout: 60_000 }).not.toContain("shop");
   await reader[Symbol.asyncDispose]();
   expect(await names("cm", store)).toBe("configmap/a");
-});
-
-test("apply warns of plain text among ciphertext, and delete removes ciphertext", async () => {
-  const address = await temporaryDirectory();
-  const store = await openStore(address);
-  for (const [kind, text] of Object.entries({ Secret: "k8s:enc:kms:v2:\0", ConfigMap: "k8s\0" })) {
-    const ref = { kind, name: "old", namespace: "shop" };
-    await store.apply("native", encodeEnvelope({ ref, payload: Buffer.from(text) }));
-  }
-  await store.close();
-  expect((await apply(object("Secret", { name: "a" }), address)).stderr).toContain("plain text");
-  expect((await apply(configMap("a"), address)).stderr).toBe("");
-  const deleted = await engenho("delete", "secret", "old", "-n", "shop", "-s", address);
-  expect(deleted).toMatchObject({ status: 0, stdout: "secret/old deleted" });
-  expect(deleted.stderr).toContain("finalizers are ignored");
-  expect((await apply(object("Secret", { name: "b" }), address)).stderr).toBe("");
 });
 
 test("a part inside another part's directory keeps its objects", async () => {

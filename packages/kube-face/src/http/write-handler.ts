@@ -81,11 +81,6 @@ export async function handleWrite(
   if (result.isNew && !isManaged && configuresWebhook(kind, result.object)) {
     warnings.add("this server stores webhook configurations, but never calls the webhooks");
   }
-  if (!isManaged && (await store.cacheOf(kind)).unreadable.hasCiphertext) {
-    warnings.add(
-      `other ${kind.plural} are encrypted, and this one is stored as plain text: without an identity provider kube-apiserver can then list none, so delete it and create it through kube-apiserver`,
-    );
-  }
   const hasNewUid =
     write.sentUid !== undefined && write.sentUid !== textAt(result.object, "metadata", "uid");
   if (
