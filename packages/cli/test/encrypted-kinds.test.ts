@@ -2,8 +2,15 @@
 
 import { join } from "node:path";
 import { encodeEnvelope } from "@engenho/sdk";
-import { expect, test } from "vitest";
+import {
+  kubeApiserver,
+  openWorkspace,
+  serverForTests,
+  startControlPlaneOn,
+} from "@engenho/testbed";
+import { assert, expect, test } from "vitest";
 import { openStore } from "../src/stores/open-store.ts";
+import { Api, startFace } from "./real-plane.ts";
 import {
   configMap,
   engenho,
@@ -14,6 +21,8 @@ import {
   storeWith,
   temporaryDirectory,
 } from "./support.ts";
+
+const server = await serverForTests(kubeApiserver);
 
 const ciphertext = "k8s:enc:kms:v2:\0";
 
@@ -109,3 +118,33 @@ test("a restore brings back a plain Secret beside an encrypted one", async () =>
   expect(await engenho("restore", address, file, "--replace")).toMatchObject({ status: 0 });
   expect(await contentOf(address)).toEqual(before);
 });
+
+test.skipIf(server === undefined)(
+  "a Secret that a real kube-apiserver has encrypted is noticed",
+  { timeout: 400_000 },
+  async () => {
+    assert(server !== undefined);
+    const keys = [{ name: "key", secret: Buffer.alloc(32).toString("base64") }];
+    const encryption = JSON.stringify({
+      apiVersion: "apiserver.config.k8s.io/v1",
+      kind: "EncryptionConfiguration",
+      resources: [{ resources: ["secrets"], providers: [{ aescbc: { keys } }] }],
+    });
+    const encrypting = `--encryption-provider-config=${await fileWith("keys.json", encryption)}`;
+    await using workspace = await openWorkspace();
+    const address = join(workspace.directory, "data");
+    const face = await startFace(workspace, [address, "--protocol", "etcd", "--port", "0"]);
+    {
+      await using plane = await startControlPlaneOn([...face.flags, encrypting], { server });
+      const secrets = "/api/v1/namespaces/kube-system/secrets";
+      await new Api(plane, plane.token).create(secrets, { metadata: { name: "old" } });
+    }
+    face.process.signal("SIGTERM");
+    await face.process.ended;
+
+    const before = await contentOf(address);
+    expect(await apply(secret("new"), address)).toMatchObject(refusal);
+    expect(await contentOf(address)).toEqual(before);
+    await filled(address, configMap("a"));
+  },
+);
