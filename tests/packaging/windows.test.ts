@@ -3,9 +3,12 @@
  * names that Windows refuses: backend-fs tests those names on NTFS.
  */
 
+import { once } from "node:events";
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { request } from "node:https";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { freePorts } from "@engenho/testbed";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { expectCommandsToWork } from "../platforms/directory-commands.ts";
 import type { CommandResult } from "../run-command.ts";
@@ -127,15 +130,58 @@ test("init prints commands for Windows, and writes a package for every platform"
 
 test("apply, get, snapshot, restore and serve work on a directory", async () => {
   await expectCommandsToWork(engenho, project);
-  const server = wine.node([engenhoBin, "serve", String.raw`.\data`, "--port", "0"], project);
-  const address = /http:\/\/127\.0\.0\.1:\d+(?=\D)/;
-  await expect.poll(() => server.output(), { timeout: 300_000 }).toMatch(address);
-  const url = `${address.exec(server.output())?.[0]}/api/v1/namespaces/shop/configmaps`;
-  const response = await fetch(url, {
-    method: "POST",
-    headers: { "content-type": "application/json" },
-    body: JSON.stringify({ apiVersion: "v1", kind: "ConfigMap", metadata: { name: "hello" } }),
-  });
-  expect(response.status).toBe(201);
+  const server = wine.node(
+    [engenhoBin, "serve", String.raw`.\data`, "--kubeconfig=kubeconfig", "--port=0"],
+    project,
+  );
+  await expect.poll(() => server.output(), { timeout: 300_000 }).toContain("KUBECONFIG");
+  const { clusters, users } = JSON.parse(readFileSync(join(project, "kubeconfig"), "utf8"));
+  const { server: url, "certificate-authority-data": authority } = clusters[0].cluster;
+  const create = async (token: string): Promise<number | undefined> => {
+    const sent = request(`${url}/api/v1/namespaces/shop/configmaps`, {
+      method: "POST",
+      ca: Buffer.from(authority, "base64"),
+      headers: { "content-type": "application/json", authorization: `Bearer ${token}` },
+    });
+    sent.end(JSON.stringify({ apiVersion: "v1", kind: "ConfigMap", metadata: { name: "hello" } }));
+    const [response] = await once(sent, "response");
+    return response.resume().statusCode;
+  };
+  expect(await create("")).toBe(401);
+  expect(await create(users[0].user.token)).toBe(201);
   expect(readdirSync(join(project, "data/ConfigMap/shop"))).toContain("hello.envelope");
+});
+
+test("serve keeps the token of a port across restarts", async () => {
+  const [port] = await freePorts(1);
+  const tokens: string[] = [];
+  for (const name of ["first", "second"]) {
+    const args = [engenhoBin, "serve", "memory:", `--port=${port}`, `--kubeconfig=${name}`];
+    const server = wine.node(args, project);
+    await expect.poll(() => server.output(), { timeout: 300_000 }).toContain("KUBECONFIG");
+    tokens.push(JSON.parse(readFileSync(join(project, name), "utf8")).users[0].user.token);
+    await server.kill();
+  }
+  expect(tokens).toEqual([expect.any(String), tokens[0]]);
+});
+
+test("a program's face needs its secret path, and an etcd face must be told whom to admit", async () => {
+  const source = `import { createEtcdFace } from "@engenho/etcd-face";
+    import { createKubeFace } from "@engenho/kube-face";
+    import { createInMemoryBackend } from "@engenho/sdk";
+    const store = await createInMemoryBackend();
+    const statusAt = async (url) => (await fetch(url + "/engenho/v1/snapshot")).status;
+    const kube = await createKubeFace(store);
+    console.log(await statusAt(kube.url), await statusAt(new URL(kube.url).origin));
+    await kube.close();
+    await createEtcdFace(store).then((face) => face.close(), (error) => console.log(error.name));
+    const etcd = await createEtcdFace(store, { allowLocalUsers: true });
+    console.log(await statusAt(etcd.url));
+    await etcd.close();`;
+  writeFileSync(join(project, "faces.mjs"), source);
+  expect((await wine.node(["faces.mjs"], project).result).output).toBe("200 403\nTypeError\n200\n");
+  expect(await engenho("serve", "memory:", "--protocol=etcd", "--port=0")).toEqual({
+    code: 2,
+    output: expect.stringContaining("--allow-local-users"),
+  });
 });

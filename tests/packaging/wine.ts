@@ -13,6 +13,7 @@ export interface WineProcess {
   /** What it has written so far. */
   output(): string;
   readonly result: Promise<CommandResult>;
+  kill(): Promise<CommandResult>;
 }
 
 export class Wine {
@@ -79,7 +80,11 @@ export class Wine {
     const output = (): string => readFileSync(log, "utf8").replaceAll(/^wine: .*\n/gm, "");
     const result = once(child, "exit").then(([code]) => ({ code: code ?? 1, output: output() }));
     this.#results.push(result);
-    return { output, result };
+    const kill = (): Promise<CommandResult> => {
+      child.kill("SIGKILL");
+      return result;
+    };
+    return { output, result, kill };
   }
 
   /** esbuild needs a function that Wine 8 lacks. This library forwards it to an older one. */

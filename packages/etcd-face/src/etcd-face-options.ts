@@ -1,7 +1,7 @@
 /** Where the face listens, and how it authenticates clients. */
 
 import type { BackendError } from "@engenho/sdk";
-import { isServerUrl, isWildcardHost } from "@engenho/sdk/internal";
+import { canReadOwners, isServerUrl, isWildcardHost } from "@engenho/sdk/internal";
 
 /** Certificates and a key, all in PEM format. */
 export interface EtcdFaceTls {
@@ -30,10 +30,13 @@ export interface EtcdFaceOptions {
    */
   readonly host?: string;
   /**
-   * Turns on TLS, and requires a certificate from each client. Default: any local process may do
-   * everything.
+   * Turns on TLS, and requires a certificate from each client. Default: only this process's user
+   * and root are admitted. Where the system does not show who owns a connection, as on macOS and
+   * Windows, this or `allowLocalUsers` is required.
    */
   readonly tls?: EtcdFaceTls;
+  /** Whether every user of this machine may do everything, without `tls`. Default: false. */
+  readonly allowLocalUsers?: boolean;
   /**
    * The URL at which clients and standbys reach this face, such as `https://10.0.0.5:2379`. A
    * standby on a wildcard host requires it. Default: the host, or for a wildcard a name in the
@@ -76,12 +79,19 @@ export const defaultPrefix = "/registry";
 
 const loopback = new Set(["127.0.0.1", "::1", "localhost"]);
 
-/** @throws TypeError If the options would expose the store to the network, or make no sense. */
+/** Whether the face admits only this process's user and root. */
+export function checksOwners({ tls, allowLocalUsers }: EtcdFaceOptions): boolean {
+  return tls === undefined && allowLocalUsers !== true;
+}
+
+/** @throws TypeError If the options would expose the store, or make no sense. */
 export function checkOptions(options: EtcdFaceOptions): void {
   const { host = "127.0.0.1", tls, advertiseUrl, standby } = options;
   if (tls === undefined && !loopback.has(host.toLowerCase()))
     throw new TypeError("tls is required when host is not a loopback address");
   if (tls !== undefined) checkTls(tls);
+  if (tls !== undefined && options.allowLocalUsers === true)
+    throw new TypeError("allowLocalUsers admits clients without a certificate: remove it or tls");
   for (const name of ["maxBytes", "maxHistoryBytes"] as const)
     if (!((options[name] ?? 1) > 0)) throw new TypeError(`${name} must be a positive number`);
   const scheme = tls === undefined ? "http" : "https";
@@ -91,6 +101,15 @@ export function checkOptions(options: EtcdFaceOptions): void {
     );
   if (standby === true && advertiseUrl === undefined && isWildcardHost(host))
     throw new TypeError("advertiseUrl is required for a standby on a wildcard host");
+}
+
+/** @throws TypeError If the face must check the owners of connections, and cannot. */
+export async function checkOwnersAreShown(options: EtcdFaceOptions): Promise<void> {
+  const { host = "127.0.0.1", port = 0 } = options;
+  if (checksOwners(options) && !(await canReadOwners(host, port)))
+    throw new TypeError(
+      "this system does not show who owns a connection: set tls to require certificates, or allowLocalUsers to admit every user of this machine",
+    );
 }
 
 /** @throws TypeError */

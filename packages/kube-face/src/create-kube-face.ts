@@ -3,9 +3,10 @@
 import type { IncomingMessage, Server, ServerResponse } from "node:http";
 import type { AddressInfo, Socket } from "node:net";
 import type { StoreBackend } from "@engenho/sdk";
-import { isHealthPath, listenError } from "@engenho/sdk/internal";
+import { listenError } from "@engenho/sdk/internal";
 import { openApi } from "./create-kube-api.ts";
-import { checkToken, refuseWebPages } from "./http/authenticate.ts";
+import { accessOf, authenticate } from "./http/authenticate.ts";
+import { refuseWebPages } from "./http/refuse-web-pages.ts";
 import { refuse } from "./http/route.ts";
 import { sendHttp } from "./http/transport.ts";
 import { requestClass, responseOn, serveWebSocket } from "./http/web-sockets.ts";
@@ -14,7 +15,10 @@ import { kubeconfigOf } from "./kubeconfig.ts";
 
 /** A Kubernetes API server that is listening on a port. */
 export interface KubeFace extends AsyncDisposable {
-  /** The value for `kubectl --server`, such as `http://127.0.0.1:8001`. */
+  /**
+   * The value for `kubectl --server`, such as `http://127.0.0.1:8001`. Append paths to it: on macOS
+   * and Windows, it ends in a secret unless `token` or `allowLocalUsers` is set.
+   */
   readonly url: string;
   /**
    * A complete kubeconfig, including the token. If `host` is a wildcard such as `0.0.0.0`, replace
@@ -27,7 +31,8 @@ export interface KubeFace extends AsyncDisposable {
 
 /**
  * Serves the store to kubectl and other Kubernetes clients, and resolves once the server is
- * listening. Clients also see what is written to the store directly.
+ * listening. By default it admits only this process's user and root. Clients also see what is
+ * written to the store directly.
  *
  * @throws TypeError If the options are invalid or unsafe.
  * @throws BackendError `conflict` if the port is in use, `permission_denied`, `unavailable`.
@@ -41,12 +46,15 @@ export async function createKubeFace(
 ): Promise<KubeFace> {
   checkOptions(options);
   const { port = 0, host = "127.0.0.1", tls, token } = options;
+  const access = await accessOf(options);
   const { api, context } = await openApi(backend, options);
-  const admit = (request: IncomingMessage, respond: () => ServerResponse): boolean => {
+  const admit = async (
+    request: IncomingMessage,
+    respond: () => ServerResponse,
+  ): Promise<boolean> => {
     try {
+      await authenticate(request, access);
       refuseWebPages(request, isLoopback(host));
-      const [path = ""] = (request.url ?? "").split("?", 1);
-      if (token !== undefined && !isHealthPath(path)) checkToken(request, token);
       return true;
     } catch (error) {
       sendHttp(refuse(context, request, error), request, respond());
@@ -54,7 +62,11 @@ export async function createKubeFace(
     }
   };
   const listener = (request: IncomingMessage, response: ServerResponse): void => {
-    if (admit(request, () => response)) api.handle(request, response);
+    admit(request, () => response)
+      .then((isAdmitted) => {
+        if (isAdmitted) api.handle(request, response);
+      })
+      .catch(() => response.destroy());
   };
   const settings = { IncomingMessage: requestClass() };
   // An import of node:http would also load Node's WebSocket client, which takes 10 MB.
@@ -65,8 +77,11 @@ export async function createKubeFace(
   server.on("upgrade", (request, socket, head) => {
     // Node no longer handles the errors of this socket.
     socket.on("error", () => socket.destroy());
-    if (!admit(request, () => responseOn(request, socket))) return;
-    serveWebSocket(context, request, socket, head).catch(() => socket.destroy());
+    admit(request, () => responseOn(request, socket))
+      .then(async (isAdmitted) => {
+        if (isAdmitted) await serveWebSocket(context, request, socket, head);
+      })
+      .catch(() => socket.destroy());
   });
   // Clients keep idle connections longer than Node's default, and would send requests on closed
   // ones.
@@ -91,7 +106,8 @@ export async function createKubeFace(
   }
   const { port: boundPort } = server.address() as AddressInfo;
   const name = host.includes(":") ? `[${host}]` : host;
-  const url = `${tls === undefined ? "http" : "https"}://${name}:${boundPort}`;
+  const path = access.by === "path" ? access.secretPath : "";
+  const url = `${tls === undefined ? "http" : "https"}://${name}:${boundPort}${path}`;
   return {
     url,
     kubeconfig: kubeconfigOf({
@@ -107,11 +123,8 @@ export async function createKubeFace(
 
 function listen(server: Server, port: number, host: string): Promise<void> {
   return new Promise((resolve, reject) => {
-    const fail = (error: NodeJS.ErrnoException): void => reject(listenError(error, port, host));
-    server.once("error", fail);
-    server.listen(port, host, () => {
-      server.off("error", fail);
-      resolve();
-    });
+    // A later error, such as a lack of file descriptors, affects only one connection.
+    server.on("error", (error) => reject(listenError(error, port, host)));
+    server.listen(port, host, resolve);
   });
 }

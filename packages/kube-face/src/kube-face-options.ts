@@ -19,10 +19,13 @@ export interface KubeFaceOptions extends KubeApiOptions {
     readonly key: string;
   };
   /**
-   * The bearer token that clients must send. Requires `tls`. Default: any client that can reach the
-   * port may do everything.
+   * The bearer token that clients must send. Requires `tls`. Default: only this process's user and
+   * root are admitted. Where the system does not show who owns a connection, as on macOS and
+   * Windows, the path of the face's `url` is a secret that clients must send instead.
    */
   readonly token?: string;
+  /** Whether every user of this machine may do everything, without a `token`. Default: false. */
+  readonly allowLocalUsers?: boolean;
 }
 
 const loopback = new Set(["127.0.0.1", "::1", "localhost"]);
@@ -30,7 +33,11 @@ const loopback = new Set(["127.0.0.1", "::1", "localhost"]);
 /**
  * @throws TypeError If the options would expose the store to the network, or lock out every client.
  */
-export function checkOptions({ host = "127.0.0.1", tls, token }: KubeFaceOptions): void {
+export function checkOptions(options: KubeFaceOptions): void {
+  const { host = "127.0.0.1", tls, token, allowLocalUsers } = options;
+  if (token !== undefined && allowLocalUsers === true) {
+    throw new TypeError("allowLocalUsers admits clients without the token: remove one of the two");
+  }
   if (token !== undefined && tls === undefined) {
     throw new TypeError(
       "token requires tls, because kubectl does not send a token over plain HTTP",

@@ -1,7 +1,7 @@
 /** The settings of an etcd face. Flags and cluster files use the same names. */
 
 import type { EtcdFaceOptions } from "@engenho/etcd-face";
-import { isServerUrl, isWildcardHost } from "@engenho/sdk/internal";
+import { canReadOwners, isServerUrl, isWildcardHost } from "@engenho/sdk/internal";
 import { type Command, type Options, textOption, UsageError } from "../command.ts";
 import {
   type Dashes,
@@ -31,8 +31,12 @@ export const etcdOnlyKeys: readonly ((typeof etcdOnlyTexts)[number] | "standby")
 type TextKey = "port" | "host" | "tls-cert" | "tls-key" | (typeof etcdOnlyTexts)[number];
 const etcdKeys: readonly TextKey[] = ["port", "host", "tls-cert", "tls-key", ...etcdOnlyTexts];
 
+/** The switches that the simulated API has too. */
+const sharedSwitches = ["allow-local-users", "log-requests"] as const;
+
 export type EtcdSettings = Partial<
-  Record<TextKey, string | undefined> & Record<"log-requests" | "standby", boolean | undefined>
+  Record<TextKey, string | undefined> &
+    Record<(typeof sharedSwitches)[number] | "standby", boolean | undefined>
 >;
 
 /** Why a standby takes no manifests. */
@@ -87,7 +91,7 @@ export const etcdOptions: Command["options"] = {
 
 /** Whether an etcd face has a setting. The others belong to the simulated API. */
 export function isEtcdSetting(name: string): boolean {
-  return name === "log-requests" || (etcdKeys as readonly string[]).includes(name);
+  return [...sharedSwitches, ...etcdKeys].some((key) => key === name);
 }
 
 /**
@@ -114,7 +118,7 @@ export function etcdSettingsOf(options: Options): EtcdSettings | undefined {
   return {
     standby,
     ...Object.fromEntries(etcdKeys.map((key) => [key, textOption(options, key)])),
-    "log-requests": options["log-requests"] === true,
+    ...Object.fromEntries(sharedSwitches.map((key) => [key, options[key] === true])),
   };
 }
 
@@ -145,8 +149,19 @@ export async function etcdFaceOptionsOf(
     throw new UsageError(
       `other faces cannot reach a standby at ${host}: add ${dashes}advertise-url`,
     );
+  const allowLocalUsers = settings["allow-local-users"] === true;
+  if (allowLocalUsers && tls !== undefined)
+    throw new UsageError(
+      `${dashes}allow-local-users admits clients without a certificate: remove it or the TLS settings`,
+    );
+  const checksOwners = tls === undefined && !allowLocalUsers;
+  if (checksOwners && !(await canReadOwners(host ?? "127.0.0.1", Number(port))))
+    throw new UsageError(
+      `this system does not show who owns a connection: add ${dashes}tls-cert, ${dashes}tls-key and ${dashes}client-ca to require certificates, or ${dashes}allow-local-users to admit every user of this machine`,
+    );
   return {
     standby,
+    allowLocalUsers,
     ...(advertiseUrl !== undefined && { advertiseUrl }),
     ...(size !== undefined && { maxBytes: bytesOf(`${dashes}max-bytes`, size) }),
     ...(historySize !== undefined && {

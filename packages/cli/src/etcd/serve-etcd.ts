@@ -32,11 +32,6 @@ export async function prepareEtcdFace(settings: EtcdSettings, dashes: Dashes): P
 /** Only the flags go to standard output, so that a script can use them. */
 export function announceEtcdFace(name: string, face: EtcdFace, terminal: Terminal): void {
   const hasTls = face.url.startsWith("https:");
-  if (!hasTls) {
-    terminal.log(
-      "Every user of this machine has full access. Set tls-cert, tls-key and client-ca to require a certificate.",
-    );
-  }
   terminal.log(`${name} is at ${face.url}, until Ctrl-C. Start kube-apiserver with these flags:\n`);
   // Without quotes, the usual flags also work when a script expands them from a variable.
   const words = face.apiServerFlags.map((flag) =>

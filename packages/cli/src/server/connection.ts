@@ -43,11 +43,13 @@ export async function connectToServer(
       ? clientTlsOptions(url.hostname, withoutUndefined({ ca, ...identity }))
       : {};
   warnOfIgnoredProxy(environment, url);
+  // The URL of a program's face can end in a secret.
+  const base = url.origin + url.pathname.replace(/\/$/, "");
 
   return async (path, { method = "GET", headers, body } = {}) => {
     const options = { ...trust, method, headers: { ...headers, ...authorization } };
     const message = await new Promise<IncomingMessage>((resolve, reject) => {
-      const request = send(url.origin + path, options, resolve);
+      const request = send(base + path, options, resolve);
       request.setTimeout(idleTimeoutMs, () => request.destroy(new Error("timed out")));
       request.on("error", (error) => reject(connectionError(url, error)));
       request.end(body);

@@ -1,12 +1,12 @@
 /** Where and how a Kubernetes face listens. Flags and cluster files use the same setting names. */
 
-import { randomBytes } from "node:crypto";
 import { hostname } from "node:os";
 import type { KubeFaceOptions } from "@engenho/kube-face";
 import { parameter } from "@engenho/sdk";
-import { UsageError } from "../command.ts";
+import { canReadOwners } from "@engenho/sdk/internal";
+import { type Terminal, UsageError } from "../command.ts";
 import { readKeyPair, readToken } from "./credentials.ts";
-import { selfSignedCertificate } from "./self-signed-certificate.ts";
+import { keptCredentials, newCredentials } from "./generated-credentials.ts";
 
 /** The settings that have a value. */
 export const listenerKeys = [
@@ -20,7 +20,12 @@ export const listenerKeys = [
 ] as const;
 
 /** The settings that are on or off. */
-export const listenerSwitches = ["secure", "require-namespaces", "log-requests"] as const;
+export const listenerSwitches = [
+  "secure",
+  "allow-local-users",
+  "require-namespaces",
+  "log-requests",
+] as const;
 
 export type Listener = Partial<
   Record<(typeof listenerKeys)[number], string | undefined> &
@@ -43,21 +48,31 @@ export type Dashes = "--" | "";
 
 /**
  * Reads and checks the files that the settings name. `secure` generates the certificate and token
- * if no files are named.
+ * if no files are named. So does the default, where the owner of a connection cannot be read.
  */
-export async function faceOptionsOf(listener: Listener, dashes: Dashes): Promise<KubeFaceOptions> {
+export async function faceOptionsOf(
+  listener: Listener,
+  dashes: Dashes,
+  terminal: Terminal,
+): Promise<KubeFaceOptions> {
   const { port = `${defaultPort}`, host, secure = false } = listener;
   const { "tls-cert": certFile, "tls-key": keyFile, "token-file": tokenFile } = listener;
   if (!isPort(port)) throw new UsageError("--port must be a number from 0 to 65535");
   if ((certFile === undefined) !== (keyFile === undefined))
     throw new UsageError(`${dashes}tls-cert and ${dashes}tls-key must be given together`);
+  const allowLocalUsers = listener["allow-local-users"] === true;
+  if (allowLocalUsers && (secure || tokenFile !== undefined))
+    throw new UsageError(
+      `${dashes}allow-local-users admits clients without the token: remove it or ${dashes}${secure ? "secure" : "token-file"}`,
+    );
   const eventTtlMs = eventTtlOf(listener["event-ttl"]);
 
   let tls = certFile && keyFile ? await readTls(certFile, keyFile) : undefined;
   let token = tokenFile === undefined ? undefined : await readToken(tokenFile);
   if (secure) {
-    tls ??= selfSignedCertificate(certificateHosts(host));
-    token ??= randomBytes(32).toString("base64url");
+    const generated = newCredentials(certificateHosts(host));
+    tls ??= generated.tls;
+    token ??= generated.token;
   }
   if (token !== undefined && tls === undefined)
     throw new UsageError(
@@ -69,8 +84,15 @@ export async function faceOptionsOf(listener: Listener, dashes: Dashes): Promise
       `${dashes}host ${host} is not a loopback address, so it requires TLS and a token: ${fix}`,
     );
   }
+  const checksOwners = token === undefined && !allowLocalUsers;
+  if (checksOwners && !(await canReadOwners(host ?? "127.0.0.1", Number(port)))) {
+    const kept = await keptCredentials(loopbackHosts, Number(port), terminal);
+    tls ??= kept.tls;
+    token = kept.token;
+  }
   return {
     port: Number(port),
+    ...(allowLocalUsers && { allowLocalUsers }),
     ...(host !== undefined && { host }),
     ...(tls !== undefined && { tls }),
     ...(token !== undefined && { token }),

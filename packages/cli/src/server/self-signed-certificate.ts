@@ -5,6 +5,7 @@
 
 import { generateKeyPairSync, randomBytes, sign, X509Certificate } from "node:crypto";
 import { isIPv4, isIPv6 } from "node:net";
+import { ipv6Bytes } from "@engenho/sdk/internal";
 
 const tags = {
   integer: 0x02,
@@ -107,17 +108,4 @@ function alternativeName(host: string): Buffer {
   if (isIPv4(host)) return der(tags.ipAddress, Buffer.from(host.split(".").map(Number)));
   if (isIPv6(host)) return der(tags.ipAddress, ipv6Bytes(host));
   return der(tags.dnsName, Buffer.from(host));
-}
-
-function ipv6Bytes(address: string): Buffer {
-  // The URL parser rewrites an embedded IPv4 address as hexadecimal groups. It does not accept a
-  // zone such as %eth0.
-  const normalized = new URL(`http://[${address.replace(/%.*/, "")}]`).hostname.slice(1, -1);
-  const [head = "", tail = ""] = normalized.split("::").map((half) =>
-    half
-      .split(":")
-      .map((group) => group.padStart(4, "0"))
-      .join(""),
-  );
-  return Buffer.from(head + tail.padStart(32 - head.length, "0"), "hex");
 }

@@ -21,6 +21,11 @@ interface Status {
   readonly details?: { readonly storeCode?: string };
 }
 
+const codesByStatus: Readonly<Record<number, string>> = {
+  403: "permission_denied",
+  404: "not_found",
+};
+
 /** @throws BackendError `unsupported` if the server does not have these routes. */
 export async function readServedStore(fetch: KubeApi["fetch"]): Promise<ServedStore> {
   const get = async (route: string): Promise<Buffer> => {
@@ -30,7 +35,7 @@ export async function readServedStore(fetch: KubeApi["fetch"]): Promise<ServedSt
     });
     if (response.ok) return Buffer.from(body);
     const { message, details } = (parseJson(Buffer.from(body)) ?? {}) as Status;
-    const code = details?.storeCode ?? (response.status === 404 ? "not_found" : "unavailable");
+    const code = details?.storeCode ?? codesByStatus[response.status] ?? "unavailable";
     throw new BackendError(code, message ?? `the server answered with HTTP ${response.status}`);
   };
 

@@ -1,9 +1,14 @@
 /** The plain HTTP pages that tools expect of etcd, and the face's health checks and metrics. */
 
-import { metricsText, type Monitor } from "@engenho/sdk/internal";
+import { isHealthPath, metricsText, type Monitor } from "@engenho/sdk/internal";
 import { etcdVersion } from "../protocol/service.ts";
 import { type Answering, faceMetrics } from "./face-metrics.ts";
-import type { Page, PageRequest } from "./listener.ts";
+import { jsonPage, type Page, type PageRequest } from "./page.ts";
+
+/** Whether {@link statusPage} answers this path. Those pages reveal no resource. */
+export function isStatusPath(path: string): boolean {
+  return isHealthPath(path) || ["/health", "/metrics", "/version"].includes(path);
+}
 
 /**
  * Returns undefined for an unknown path.
@@ -47,8 +52,4 @@ function problemOf(
 
 function unhealthy(reason: string): Page {
   return jsonPage(503, { health: "false", reason });
-}
-
-function jsonPage(code: number, value: object): Page {
-  return { code, contentType: "application/json", body: JSON.stringify(value) };
 }

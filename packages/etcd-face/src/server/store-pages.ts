@@ -5,7 +5,7 @@
 
 import { BackendError, type StoreBackend } from "@engenho/sdk";
 import { convertDiagnostics } from "@engenho/sdk/internal";
-import type { Page, PageRequest } from "./listener.ts";
+import { errorPage, jsonPage, type Page, type PageRequest } from "./page.ts";
 
 const snapshotPath = "/engenho/v1/snapshot";
 const diagnosticsPath = "/engenho/v1/diagnostics";
@@ -44,12 +44,4 @@ async function answer(
     diagnostics: convertDiagnostics(store.diagnostics()).json,
     hasLive: false,
   });
-}
-
-function errorPage(status: number, { code, reason }: BackendError): Page {
-  return jsonPage(status, { message: reason, details: { storeCode: code } });
-}
-
-function jsonPage(code: number, content: object): Page {
-  return { code, contentType: "application/json", body: JSON.stringify(content) };
 }

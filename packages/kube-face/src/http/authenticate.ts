@@ -1,47 +1,71 @@
-/** Decides which requests may reach the API. */
+/** Decides which clients may reach the API. */
 
-import { createHash, timingSafeEqual } from "node:crypto";
+import { createHash, randomBytes, timingSafeEqual } from "node:crypto";
 import type { IncomingMessage } from "node:http";
+import {
+  canReadOwners,
+  isHealthPath,
+  isOwnUserOrRoot,
+  ownUserRefusal,
+} from "@engenho/sdk/internal";
+import type { KubeFaceOptions } from "../kube-face-options.ts";
 import { ApiError } from "./api-error.ts";
-import { isWebSocketWatch } from "./web-sockets.ts";
 
-const loopbackHost = /^(?:localhost|127\.0\.0\.1|\[::1\])(?::\d+)?$/i;
+/** How a server recognizes its clients. */
+export type Access =
+  | { readonly by: "token"; readonly token: string }
+  | { readonly by: "owner" }
+  | { readonly by: "path"; readonly secretPath: string }
+  | { readonly by: "nothing" };
+
+/** @throws BackendError If no port of the host can be opened. */
+export async function accessOf(options: KubeFaceOptions): Promise<Access> {
+  const { host = "127.0.0.1", port = 0, token, allowLocalUsers } = options;
+  if (token !== undefined) return { by: "token", token };
+  if (allowLocalUsers === true) return { by: "nothing" };
+  if (await canReadOwners(host, port)) return { by: "owner" };
+  // A token would need TLS, and `fetch(face.url)` could send neither.
+  return { by: "path", secretPath: `/${randomBytes(24).toString("hex")}` };
+}
 
 /**
- * Keeps web pages from reaching the API through the user's browser. Browsers mark cross-site
- * requests with headers. A page can avoid those by DNS rebinding, but its own host name then
- * appears in `Host`.
+ * Removes a secret path from `request.url`, so that neither the router nor the log sees it.
  *
  * @throws ApiError
  */
-export function refuseWebPages(request: IncomingMessage, isLoopback: boolean): void {
-  const { headers } = request;
-  const site = headers["sec-fetch-site"];
-  const isSameSite = site === undefined || site === "none" || site === "same-origin";
-  const hasExpectedHost = !isLoopback || loopbackHost.test(headers.host ?? "");
-  // WebSocket libraries name the server itself as the origin. No page has that one: the server has
-  // no pages.
-  const hasNoOtherOrigin =
-    headers.origin === undefined || (isWebSocketWatch(request) && isOwnOrigin(request));
-  if (hasNoOtherOrigin && isSameSite && hasExpectedHost) return;
-  const message =
-    "requests from web pages or to other host names are refused; use a Kubernetes client and the server's own address";
-  throw new ApiError(403, "Forbidden", message);
-}
-
-function isOwnOrigin({ headers, socket }: IncomingMessage): boolean {
-  const own = URL.parse(`${"encrypted" in socket ? "https" : "http"}://${headers.host}`);
-  return own !== null && URL.parse(headers.origin ?? "")?.origin === own.origin;
-}
-
-/**
- * Compares hashes in constant time, so that timing reveals neither the token nor its length.
- * @throws ApiError
- */
-export function checkToken({ headers }: IncomingMessage, token: string): void {
-  const [, sent = ""] = /^bearer +(.*)$/i.exec(headers.authorization ?? "") ?? [];
-  const hash = (text: string): Buffer => createHash("sha256").update(text).digest();
-  if (!timingSafeEqual(hash(sent), hash(token))) {
-    throw new ApiError(401, "Unauthorized", "Unauthorized");
+export async function authenticate(request: IncomingMessage, access: Access): Promise<void> {
+  const url = request.url ?? "";
+  const [path = ""] = url.split("?", 1);
+  if (isHealthPath(path) || (path === "/metrics" && access.by !== "token")) return;
+  switch (access.by) {
+    case "token": {
+      const [, sent = ""] = /^bearer +(.*)$/i.exec(request.headers.authorization ?? "") ?? [];
+      if (isSame(sent, access.token)) return;
+      throw new ApiError(401, "Unauthorized", "Unauthorized");
+    }
+    case "owner": {
+      if (await isOwnUserOrRoot(request.socket)) return;
+      const fix =
+        "connect as that user, or start engenho serve with --secure and share its kubeconfig (in a program, set tls and token)";
+      throw new ApiError(403, "Forbidden", `${ownUserRefusal()}: ${fix}`);
+    }
+    case "path": {
+      const { secretPath } = access;
+      if (!isSame(url.slice(0, secretPath.length), secretPath)) {
+        const message =
+          "the path does not start with this server's secret: use the whole of face.url, or face.kubeconfig";
+        throw new ApiError(403, "Forbidden", message);
+      }
+      request.url = url.slice(secretPath.length);
+      return;
+    }
+    case "nothing":
+      return;
   }
+}
+
+/** Compares hashes in constant time, so that timing reveals neither the secret nor its length. */
+function isSame(sent: string, secret: string): boolean {
+  const hash = (text: string): Buffer => createHash("sha256").update(text).digest();
+  return timingSafeEqual(hash(sent), hash(secret));
 }
