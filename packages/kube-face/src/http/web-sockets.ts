@@ -12,7 +12,9 @@ import { sendHttp } from "./transport.ts";
 
 /** Clients send only pings, and the frame that closes the connection. */
 const maxPayload = 1_024;
-const watchUrl = /[?&]watch=(?!(?:false|0)(?:&|$))|^\/(?:api|apis\/[^/]+)\/[^/]+\/watch\//i;
+/** The path may start with the server's secret. */
+const watchUrl =
+  /[?&]watch=(?!(?:false|0)(?:&|$))|^(?:\/\w+)?\/(?:api|apis\/[^/]+)\/[^/]+\/watch\//i;
 
 let handshakes: Promise<WebSocketServer> | undefined;
 
@@ -38,12 +40,16 @@ export function requestClass(): typeof IncomingMessage {
   };
 }
 
-/** A response on the socket of an upgrade request, for a refusal. The socket closes after it. */
+/**
+ * A response on the socket of an upgrade request, for a refusal. The socket closes after it.
+ *
+ * @param socket Node passes a plain stream instead if the request's body is incomplete.
+ */
 export function responseOn(request: IncomingMessage, socket: Duplex): ServerResponse {
   const response = new (process.getBuiltinModule("node:http").ServerResponse)(request);
   response.shouldKeepAlive = false;
   response.assignSocket(socket as Socket);
-  response.once("finish", () => (socket as Socket).destroySoon());
+  response.once("finish", () => socket.end(() => socket.destroy()));
   return response;
 }
 
