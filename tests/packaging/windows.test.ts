@@ -155,7 +155,7 @@ test("apply, get, snapshot, restore and serve work on a directory", async () => 
 test("serve keeps the token of a port across restarts", async () => {
   const [port] = await freePorts(1);
   const tokens: string[] = [];
-  for (const name of ["first", "second"]) {
+  for (const name of ["first.kubeconfig", "second.kubeconfig"]) {
     const args = [engenhoBin, "serve", "memory:", `--port=${port}`, `--kubeconfig=${name}`];
     const server = wine.node(args, project);
     await expect.poll(() => server.output(), { timeout: 300_000 }).toContain("KUBECONFIG");
@@ -170,16 +170,19 @@ test("a program's face needs its secret path, and an etcd face must be told whom
     import { createKubeFace } from "@engenho/kube-face";
     import { createInMemoryBackend } from "@engenho/sdk";
     const store = await createInMemoryBackend();
-    const statusAt = async (url) => (await fetch(url + "/engenho/v1/snapshot")).status;
+    const refusal = await createEtcdFace(store).then(() => "none", (error) => error.name);
     const kube = await createKubeFace(store);
-    console.log(await statusAt(kube.url), await statusAt(new URL(kube.url).origin));
-    await kube.close();
-    await createEtcdFace(store).then((face) => face.close(), (error) => console.log(error.name));
     const etcd = await createEtcdFace(store, { allowLocalUsers: true });
-    console.log(await statusAt(etcd.url));
-    await etcd.close();`;
+    console.log(refusal, kube.url, etcd.url);`;
   writeFileSync(join(project, "faces.mjs"), source);
-  expect((await wine.node(["faces.mjs"], project).result).output).toBe("200 403\nTypeError\n200\n");
+  const faces = wine.node(["faces.mjs"], project);
+  await expect.poll(() => faces.output(), { timeout: 300_000 }).toContain("\n");
+  const [refusal, kube = "", etcd = ""] = faces.output().trim().split(" ");
+  expect(refusal, faces.output()).toBe("TypeError");
+  const statusAt = async (url: string) => (await fetch(`${url}/engenho/v1/snapshot`)).status;
+  expect(await statusAt(kube)).toBe(200);
+  expect(await statusAt(new URL(kube).origin)).toBe(403);
+  expect(await statusAt(etcd)).toBe(200);
   expect(await engenho("serve", "memory:", "--protocol=etcd", "--port=0")).toEqual({
     code: 2,
     output: expect.stringContaining("--allow-local-users"),
