@@ -41,6 +41,16 @@ test.each([
   ],
   ["postgres://db", { PGSSLMODE: "verify-full" }, { sslmode: "verify-full" }],
   ["postgres://db?sslrootcert=system", {}, { sslmode: "verify-full" }],
+  ["postgres://db?sslrootcert=ca", {}, { sslmode: "verify-ca" }],
+  ["postgres://db?sslcrl=list", {}, { sslmode: "require" }],
+  ["postgres://db?sslkey=key", {}, { sslmode: "require" }],
+  ["postgres://db?sslpassword=word", {}, { sslmode: "require" }],
+  ["postgres://db?channel_binding=require", {}, { sslmode: "require" }],
+  ["postgres://db?channel_binding=prefer", {}, { sslmode: "prefer" }],
+  ["postgres://db?sslrootcert=ca", { PGSSLMODE: "disable" }, { sslmode: "disable" }],
+  ["postgres://DB", { PGHOST: "other,db", PGSSLCERT: "me" }, { sslmode: "require" }],
+  ["postgres://db:7", { PGHOST: "db", PGSSLCERT: "me" }, { sslmode: "prefer" }],
+  ["postgres://?port=7", { PGHOST: "db", PGSSLROOTCERT: "ca" }, { sslmode: "verify-ca" }],
 ])("%s with %j", (address, environment, settings) => {
   expect(readAddress(address, { base: ".", environment })).toMatchObject(settings);
 });

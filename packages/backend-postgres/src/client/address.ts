@@ -109,8 +109,11 @@ export function readAddress(address: string, { base, environment }: AddressConte
     // The protocol ends its strings with this character.
     if (String(value).includes("\0")) throw invalidAddress(`${name} contains %00: remove it`);
   }
+  const hosts = pairHosts(all.host ?? "", all.port ?? "");
+  // The variables may be set for another server, which says nothing about this one.
+  const forThisServer = !("host" in given) || isNamedByVariables(hosts, environment) ? all : given;
   const usesSystemRoots = all.sslrootcert === "system";
-  const sslmode = all.sslmode ?? (usesSystemRoots ? "verify-full" : "prefer");
+  const sslmode = all.sslmode ?? (usesSystemRoots ? "verify-full" : defaultSslmode(forThisServer));
   if (usesSystemRoots && sslmode !== "verify-full")
     throw invalidAddress(
       "sslrootcert=system trusts every public authority: use sslmode=verify-full",
@@ -123,7 +126,7 @@ export function readAddress(address: string, { base, environment }: AddressConte
     isNamed: named !== undefined,
   });
   return {
-    hosts: pairHosts(all.host ?? "", all.port ?? ""),
+    hosts,
     database: all.dbname ?? user,
     user,
     password: all.password,
@@ -149,6 +152,27 @@ export function readAddress(address: string, { base, environment }: AddressConte
     schema: limited("schema", all.schema ?? "engenho", 63),
     store: limited("store", all.store ?? "default", 255),
   };
+}
+
+/** libpq's default is always `prefer`, which falls back to plain text whatever else is set. */
+function defaultSslmode(settings: Readonly<Record<string, unknown>>): Settings["sslmode"] {
+  if ("sslrootcert" in settings) return "verify-ca";
+  const needsTls =
+    ["sslcrl", "sslcert", "sslkey", "sslpassword"].some((name) => name in settings) ||
+    settings["channel_binding"] === "require";
+  return needsTls ? "require" : "prefer";
+}
+
+/** Whether `PGHOST` and `PGPORT` name one of the hosts. */
+function isNamedByVariables(
+  hosts: readonly TcpEndpoint[],
+  { PGHOST, PGPORT }: AddressContext["environment"],
+): boolean {
+  const names = (PGHOST ?? "").toLowerCase().split(",");
+  const ports = (PGPORT ?? "").split(",");
+  return hosts.some(({ host, port }) =>
+    names.some((name, index) => name === host.toLowerCase() && portAt(ports, index) === port),
+  );
 }
 
 /** Converts `postgres://user:password@host:port,host:port/dbname` to the settings that it has. */
@@ -201,10 +225,15 @@ function pairHosts(hostList: string, portList: string): readonly TcpEndpoint[] {
   if (ports.length !== 1 && ports.length !== hosts.length)
     throw invalidAddress("the hosts and ports do not match: give one port, or one for each host");
   return hosts.map((host, index) => {
-    const port = parameter.integer.parse((ports[index] ?? ports[0]) || "5432") ?? 0;
+    const port = portAt(ports, index);
     if (port < 1 || port > 65_535) throw invalidAddress("a port must be between 1 and 65535");
     return { host: host || defaultHost(), port };
   });
+}
+
+/** The port of the host at this index, or 0 if it is not a number. One port serves all hosts. */
+function portAt(ports: readonly string[], index: number): number {
+  return parameter.integer.parse((ports[index] ?? ports[0]) || "5432") ?? 0;
 }
 
 /** libpq's default is compiled in. Linux distributions use the first directory. */
