@@ -28,20 +28,23 @@ export function checkOptions(options: RaftStoreOptions): void {
  * Validates endpoints and removes any trailing slash. The port is required, because etcd's tools
  * would default to 2379 and a URL to 80 or 443.
  *
- * @throws TypeError unless `endpoints` is a non-empty list of URLs with ports.
+ * @throws TypeError unless `endpoints` is a non-empty list of URLs with ports, and for `http`
+ *   together with `tls`.
  */
-export function checkEndpoints(endpoints: unknown): readonly string[] {
+export function checkEndpoints(endpoints: unknown, hasTls: boolean): readonly string[] {
   if (!Array.isArray(endpoints) || endpoints.length === 0)
     throw new TypeError(
       `endpoints must be a non-empty list of URLs, not ${describeValue(endpoints)}`,
     );
   return endpoints.map((endpoint) => {
     const url = String(endpoint);
-    if (/^https?:\/\/[^/?#@]+:\d+\/?$/.test(url) && URL.canParse(url))
-      return url.replace(/\/$/, "");
-    throw new TypeError(
-      `endpoints must look like https://host:2379, not ${describeValue(endpoint)}`,
-    );
+    if (!/^https?:\/\/[^/?#@]+:\d+\/?$/.test(url) || !URL.canParse(url))
+      throw new TypeError(
+        `endpoints must look like https://host:2379, not ${describeValue(endpoint)}`,
+      );
+    if (hasTls && url.startsWith("http:"))
+      throw new TypeError(`the endpoint ${url} is plain text: write https://, or remove \`tls\``);
+    return url.replace(/\/$/, "");
   });
 }
 

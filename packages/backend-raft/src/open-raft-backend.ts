@@ -78,7 +78,7 @@ function isMemberOptions(
 
 async function openOnCluster(options: RaftBackendOptions): Promise<StoreBackend> {
   const { prefix, timeoutMs = defaultTimeoutMs } = options;
-  const endpoints = checkEndpoints(options.endpoints);
+  const endpoints = checkEndpoints(options.endpoints, options.tls !== undefined);
   if (typeof prefix !== "string") throw new TypeError("prefix must be a string");
   const layout = layoutOf(prefix);
   const client = new EtcdClient({ ...options, endpoints, timeoutMs });

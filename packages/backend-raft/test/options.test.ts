@@ -29,6 +29,11 @@ test.each([
   [{ tls: { ca: "-----BEGIN CERTIFICATE-----\n!" } }, "tls must be certificates and their key"],
   [{ tls: { ca: "" } }, "tls must be certificates and their key in PEM"],
   [{ tls: { ca: 1 } }, "tls must be certificates and their key in PEM"],
+  [{ tls: {} }, "http://127.0.0.1:9 is plain text"],
+  [
+    { tls: { skipVerify: true }, endpoints: ["https://127.0.0.1:1", "http://127.0.0.1:9"] },
+    "http://127.0.0.1:9 is plain text",
+  ],
   [{ endpoints: ["http://127.0.0.1:99999"] }, "endpoints must look like https://host:2379"],
   [{ endpoints: ["http://a b:2379"] }, "endpoints must look like https://host:2379"],
   [{ endpoints: ["127.0.0.1:2379"] }, "endpoints must look like https://host:2379"],

@@ -9,7 +9,7 @@ import { describe, expect, onTestFinished, test } from "vitest";
 import { createRaftBackend, type RaftBackendOptions } from "../src/index.ts";
 import { refusal } from "./by-clock.ts";
 import { makeAuthority } from "./certificates.ts";
-import { openMember, planNodes, refusalOf } from "./member-support.ts";
+import { openMember, planNode, planNodes, refusalOf } from "./member-support.ts";
 import { configMap, contentOf, patientMs } from "./support.ts";
 
 const server = await serverForTests(etcd);
@@ -49,6 +49,25 @@ describe.skipIf(!canRun)("with TLS", () => {
     expect(contents).toEqual([{ one: "1" }, { one: "1" }, { one: "1" }]);
     const client = await openClient(nodes[1]?.clientUrl ?? "", authority(loopback));
     expect(await contentOf(client)).toEqual({ one: "1" });
+  });
+
+  test("a node does not use the plain URL that a member offers as well", async () => {
+    const authority = makeAuthority();
+    const [first, second] = await planNodes(2, "https");
+    if (first === undefined || second === undefined) throw new Error("there are two");
+    const urls = `${second.clientUrl},${(await planNode()).clientUrl}`;
+    const flags = [`--listen-client-urls=${urls}`, `--advertise-client-urls=${urls}`];
+    const [store] = await Promise.all([
+      openMember({ ...first, tls: authority(loopback) }),
+      openMember({
+        ...second,
+        tls: authority(loopback),
+        flags: [...(second.flags ?? []), ...flags],
+      }),
+    ]);
+    const endpoints = (): unknown => store.diagnostics()["endpoints"];
+    await expect.poll(endpoints).toContain(second.clientUrl);
+    expect(endpoints()).toEqual([first.clientUrl, second.clientUrl]);
   });
 
   test("a client with another authority reports that the member is not trusted", async () => {

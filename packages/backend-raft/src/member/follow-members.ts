@@ -26,9 +26,13 @@ export async function followMembers(
   }
 }
 
-/** The client URLs of the other members. A member that has never started has none. */
+/**
+ * The client URLs of the other members. A member that has never started has none. A node with TLS
+ * leaves out `http`, which a member may offer beside `https`.
+ */
 async function othersOf(client: EtcdClient, clientUrl: string): Promise<readonly string[]> {
   const { members } = await client.retryingCall(memberListCall, {});
   const urls = members.flatMap(({ clientUrls }) => clientUrls);
-  return urls.filter((url) => url !== clientUrl && /^https?:/.test(url));
+  const scheme = clientUrl.startsWith("https:") ? /^https:/ : /^https?:/;
+  return urls.filter((url) => url !== clientUrl && scheme.test(url));
 }
