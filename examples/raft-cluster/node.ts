@@ -12,8 +12,7 @@ const report = (line: string): void => void process.send?.(line);
 
 const giveUp = (): void => process.exit(1);
 process.once("disconnect", giveUp);
-// Without TLS, any web page could read and write the member through etcd's JSON gateway.
-const store = await createRaftBackend({ ...options, flags: ["--enable-grpc-gateway=false"] });
+const store = await createRaftBackend(options);
 process.off("disconnect", giveUp).once("disconnect", () => void store.close());
 
 process.on("message", (request: NodeRequest) => void apply(request.apply));

@@ -5,8 +5,8 @@ import type { FormatAdapter } from "@engenho/sdk";
 /** The options shared by both modes: an existing cluster and a local member. */
 export interface RaftStoreOptions {
   /**
-   * PEM data for `https`. Default: the authorities of Node and the system, and no client
-   * certificate.
+   * PEM data for `https`. With it, an `http` endpoint is refused. Default: the authorities of Node
+   * and the system, and no client certificate.
    */
   readonly tls?: {
     /** The certificates to trust: a root or intermediate authority, or the members' own. */
@@ -68,7 +68,8 @@ export interface RaftMemberOptions extends RaftStoreOptions {
    * `{ 1: "https://10.0.0.1:2380" }`. It must be the same on all nodes.
    *
    * It is required only for the first start. Until the node has joined a quorum it must not change;
-   * after that it is ignored.
+   * after that it is ignored. In a new cluster on loopback, the peers use `https` even if their
+   * URLs say `http`, with certificates that etcd makes itself.
    */
   readonly peers?: Readonly<Record<string, string>>;
   /**

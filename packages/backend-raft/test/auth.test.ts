@@ -1,7 +1,7 @@
 /** Authentication against a real cluster that expires tokens and changes its users. */
 
 import { generateKeyPairSync } from "node:crypto";
-import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { encodeEnvelope, type Revision, type StoredEntry } from "@engenho/sdk";
@@ -146,6 +146,38 @@ describe.skipIf(server === undefined)("a store with a user", () => {
     await administer(cluster, "auth/user/add", { name: user.username, password: user.password });
     await administer(cluster, "auth/user/grant", { user: user.username, role: "some" });
     const failure = await failureOf(open(cluster, { auth: user }));
+    expect(failure).toMatchObject({ code: "permission_denied", verb: "open" });
+  });
+
+  test("with the manual's grant can use its store, and none below it", async () => {
+    const manual = await readFile(
+      join(import.meta.dirname, "../../../docs/backends/etcd.md"),
+      "utf8",
+    );
+    const [, granted = ""] = /grant-permission <role> readwrite (\S+) --prefix/.exec(manual) ?? [];
+    // As etcdctl's --prefix does.
+    const end = granted.replace(/.$/, (last) => String.fromCharCode(last.charCodeAt(0) + 1));
+    const cluster = await start();
+    const user = { username: "user", password: "other-word" };
+    const perm = { permType: "READWRITE", key: btoa(granted), range_end: btoa(end) };
+    await administer(cluster, "auth/role/add", { name: "some" });
+    await administer(cluster, "auth/role/grant", { name: "some", perm });
+    await administer(cluster, "auth/user/add", { name: user.username, password: user.password });
+    await administer(cluster, "auth/user/grant", { user: user.username, role: "some" });
+    const nested = await open(cluster, { auth, prefix: "my-cluster/staging" });
+    await nested.apply("json", configMap("theirs", "1"));
+
+    const store = await open(cluster, { auth: user, prefix: "my-cluster" });
+    const { state } = follow(await store.watch("ConfigMap", undefined, "json"));
+    const [{ ref }] = await Promise.all([
+      store.apply("json", configMap("one", "1")),
+      store.apply("json", configMap("two", "2")),
+    ]);
+    const snapshot = await store.snapshot();
+    await store.delete(ref);
+    await store.restore(snapshot);
+    await expect.poll(() => Object.fromEntries(state.content)).toEqual({ one: "1", two: "2" });
+    const failure = await failureOf(open(cluster, { auth: user, prefix: "my-cluster/staging" }));
     expect(failure).toMatchObject({ code: "permission_denied", verb: "open" });
   });
 

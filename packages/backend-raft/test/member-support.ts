@@ -44,6 +44,11 @@ export async function planNode(options: Partial<RaftMemberOptions> = {}): Promis
   return { ...node, ...options, clientUrl: node.clientUrl };
 }
 
+/** The same node with etcd's JSON gateway, through which tests administer it. */
+export function withGateway(node: NodePlan): NodePlan {
+  return { ...node, flags: [...(node.flags ?? []), "--enable-grpc-gateway=true"] };
+}
+
 /** A store with a member, closed when the test ends. */
 export async function openMember(options: RaftMemberOptions): Promise<RaftMemberBackend> {
   const store = await createRaftBackend(options);

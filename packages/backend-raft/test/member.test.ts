@@ -27,6 +27,7 @@ import {
   planNode,
   planNodes,
   refusalOf,
+  withGateway,
   writeProgram,
 } from "./member-support.ts";
 import { configMap, contentOf, failureOf, follow, gateway, valueOf } from "./support.ts";
@@ -64,16 +65,6 @@ describe.skipIf(server === undefined)("a node", () => {
     await second.close();
     const moved = { ...peers, 2: "http://127.0.0.1:1" };
     expect(await contentOf(await openMember({ ...later, peers: moved }))).toEqual({ one: "1" });
-  });
-
-  test("keeps web pages out with the flag that the manual gives", async () => {
-    const node = await planNode();
-    const store = await openMember({ ...node, flags: ["--enable-grpc-gateway=false"] });
-    await store.apply("json", configMap("one", "1"));
-    const body = JSON.stringify({ key: btoa("\0"), range_end: btoa("\0") });
-    const response = await fetch(`${node.clientUrl}/v3/kv/deleterange`, { method: "POST", body });
-    expect(response.status).toBe(404);
-    expect(await contentOf(store)).toEqual({ one: "1" });
   });
 
   test("shares one store with its peers, and keeps working when one of three is gone", async () => {
@@ -153,41 +144,52 @@ describe.skipIf(server === undefined)("a node", () => {
     await expect.poll(asked).toBe(first.clientUrl);
   });
 
-  test("that is lost is replaced by one with an empty directory", async () => {
-    const [first, second, lost] = await planNodes(3);
-    if (!first || !second || !lost) throw new Error("three");
-    const [store, , gone] = await Promise.all([first, second, lost].map(openMember));
-    await store?.apply("json", configMap("one", "1"));
-    await gone?.close();
-    const call = (path: string, body: object) => gateway(first.clientUrl, `cluster/${path}`, body);
-    const { members } = (await call("member/list", {})) as {
-      readonly members: readonly { readonly name: string; readonly ID: string }[];
-    };
-    const ID = members.find(({ name }) => name === "3")?.ID;
-    // etcd refuses while it counts the member as active, or has been connected to the others for
-    // less than 5 s.
-    await expect.poll(() => call("member/remove", { ID }).catch(() => undefined)).toBeDefined();
-    const [fourth] = await planNodes(1);
-    const peerUrl = fourth?.peers?.["1"] ?? "";
-    // etcd refuses to add a member until all existing ones are connected.
-    await expect
-      .poll(() => call("member/add", { peerURLs: [peerUrl] }).catch(() => undefined))
-      .toBeDefined();
-    const { "3": _, ...others } = first.peers ?? {};
-    const replaced = await openMember({
-      ...lost,
-      nodeId: 4,
-      peers: { ...others, 4: peerUrl },
-      clientUrl: fourth?.clientUrl ?? "",
-      logDir: join(makeDirectory(), "node-4"),
-      flags: [...(lost.flags ?? []), "--initial-cluster-state=existing"],
-    });
-    expect(await contentOf(replaced)).toEqual({ one: "1" });
-    const known = (): unknown => store?.diagnostics()["endpoints"];
-    await expect.poll(known).toContain(fourth?.clientUrl);
-    const urls = [first, second, fourth].map((node) => node?.clientUrl);
-    expect(new Set(known() as readonly string[])).toEqual(new Set(urls));
-  });
+  test.for(["https", "http"])(
+    "that is lost is replaced by one with an %s peer URL",
+    async (scheme) => {
+      const [first, second, lost] = (await planNodes(3)).map(withGateway);
+      if (!first || !second || !lost) throw new Error("three");
+      const [store, , gone] = await Promise.all([first, second, lost].map(openMember));
+      await store?.apply("json", configMap("one", "1"));
+      await gone?.close();
+      const call = (path: string, body: object) =>
+        gateway(first.clientUrl, `cluster/${path}`, body);
+      const { members } = (await call("member/list", {})) as {
+        readonly members: readonly {
+          readonly name: string;
+          readonly ID: string;
+          readonly peerURLs: readonly [string];
+        }[];
+      };
+      const ID = members.find(({ name }) => name === "3")?.ID;
+      // etcd refuses while it counts the member as active, or has been connected to the others for
+      // less than 5 s.
+      await expect.poll(() => call("member/remove", { ID }).catch(() => undefined)).toBeDefined();
+      const [fourth] = await planNodes(1);
+      const peerUrl = fourth?.peers?.["1"]?.replace("http", scheme) ?? "";
+      // etcd refuses to add a member until all existing ones are connected.
+      await expect
+        .poll(() => call("member/add", { peerURLs: [peerUrl] }).catch(() => undefined))
+        .toBeDefined();
+      // These are the peers that `etcdctl member add` prints.
+      const others = Object.fromEntries(
+        members.filter(({ name }) => name !== "3").map(({ name, peerURLs }) => [name, peerURLs[0]]),
+      );
+      const replaced = await openMember({
+        ...lost,
+        nodeId: 4,
+        peers: { ...others, 4: peerUrl },
+        clientUrl: fourth?.clientUrl ?? "",
+        logDir: join(makeDirectory(), "node-4"),
+        flags: [...(lost.flags ?? []), "--initial-cluster-state=existing"],
+      });
+      expect(await contentOf(replaced)).toEqual({ one: "1" });
+      const known = (): unknown => store?.diagnostics()["endpoints"];
+      await expect.poll(known).toContain(fourth?.clientUrl);
+      const urls = [first, second, fourth].map((node) => node?.clientUrl);
+      expect(new Set(known() as readonly string[])).toEqual(new Set(urls));
+    },
+  );
 
   test("is started with compaction enabled, and with the user's flags after ours", async () => {
     const flags = ["--quota-backend-bytes=3000000000", "--auto-compaction-retention=2h"];
@@ -226,7 +228,9 @@ describe.skipIf(server === undefined)("a node", () => {
     expect(failure).toMatchObject({ code: "unavailable", outcome: "none" });
     expect(failure.message).toMatch(/node 1 has not joined a quorum .*etcd\.log$/);
     for (const id of ["2", "3"])
-      expect(failure.message).toContain(`peer ${id} (${node.peers?.[id]})`);
+      expect(failure.message).toContain(
+        `peer ${id} (${node.peers?.[id]?.replace("http", "https")})`,
+      );
     expect(failure.message).not.toContain("ECONNREFUSED");
   });
 
@@ -243,7 +247,7 @@ describe.skipIf(server === undefined)("a node", () => {
   });
 
   test("that was removed from its cluster reports that, with advice", async () => {
-    const [first, second, removed] = await planNodes(3);
+    const [first, second, removed] = (await planNodes(3)).map(withGateway);
     if (!first || !second || !removed) throw new Error("three");
     const [, , gone] = await Promise.all([first, second, removed].map(openMember));
     await gone?.close();
@@ -374,12 +378,12 @@ describe.skipIf(server === undefined)("a node", () => {
 
   test("starts with a user that may write only the store's keys", async () => {
     const node = await planNode();
-    const first = await openMember(node);
+    const first = await openMember(withGateway(node));
     const call = (path: string, body: object) => gateway(node.clientUrl, `auth/${path}`, body);
     await call("user/add", { name: "root", password: "secret-word" });
     await call("user/grant", { user: "root", role: "root" });
     await call("role/add", { name: "writer" });
-    const perm = { key: btoa("engenho/"), range_end: btoa("engenho0"), permType: "READWRITE" };
+    const perm = { key: btoa("engenho/:"), range_end: btoa("engenho/;"), permType: "READWRITE" };
     await call("role/grant", { name: "writer", perm });
     await call("user/add", { name: "someone", password: "other-word" });
     await call("user/grant", { user: "someone", role: "writer" });

@@ -9,7 +9,7 @@ import { etcd, serverForTests, startEtcd } from "@engenho/testbed";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { plugin } from "../src/index.ts";
 import { makeAuthority } from "./certificates.ts";
-import { makeDirectory, openMember, planNodes } from "./member-support.ts";
+import { makeDirectory, openMember, planNodes, withGateway } from "./member-support.ts";
 import { configMap, contentOf, gateway } from "./support.ts";
 
 const server = await serverForTests(etcd);
@@ -38,12 +38,28 @@ test("the key ignores the order of members, and has no password", () => {
   expect(JSON.stringify(location)).not.toContain("hunter2");
 });
 
+test.for([
+  [{ ETCDCTL_ENDPOINTS: "https://127.0.0.2:1,https://LOCALHOST:1/" }, true],
+  [{ ETCDCTL_ENDPOINTS: "localhost:1", ETCDCTL_CACERT: import.meta.filename }, true],
+  [{ ETCDCTL_ENDPOINTS: "localhost:1", ETCDCTL_INSECURE_TRANSPORT: "false" }, true],
+  [{ ETCDCTL_ENDPOINTS: "localhost:1", ETCDCTL_INSECURE_SKIP_TLS_VERIFY: "true" }, true],
+  [{ ETCDCTL_ENDPOINTS: "localhost:1", ETCDCTL_INSECURE_SKIP_TLS_VERIFY: "false" }, false],
+  [{ ETCDCTL_ENDPOINTS: "localhost:1" }, false],
+  [{ ETCDCTL_ENDPOINTS: "http://localhost:1", ETCDCTL_CACERT: "missing" }, false],
+  [{ ETCDCTL_ENDPOINTS: "https://localhost:12", ETCDCTL_CACERT: "missing" }, false],
+  [{ ETCDCTL_CACERT: "missing" }, false],
+] as const)("with %j, etcd://localhost:1 uses TLS: %s", ([environment, usesTls]) => {
+  // Only a server without TLS has an endpoint, for the suite's relay.
+  const { endpoint } = plugin.parse("etcd://localhost:1/shop", { base: ".", environment });
+  expect(endpoint).toEqual(usesTls ? undefined : { host: "localhost", port: 1 });
+});
+
 describe.skipIf(server === undefined)("on a real etcd", () => {
   test("etcds: reads certificates, user and password from etcdctl's variables", async () => {
     const tls = makeAuthority()("IP:127.0.0.1");
     const [node] = await planNodes(1, "https");
     if (node === undefined) throw new Error("one node was planned");
-    await openMember({ ...node, tls });
+    await openMember({ ...withGateway(node), tls });
     const api = `${node.clientUrl}/v3/auth`;
     await post(`${api}/user/add`, tls, { name: "root", password: "hunter:2" });
     await post(`${api}/user/grant`, tls, { user: "root", role: "root" });
@@ -65,6 +81,11 @@ describe.skipIf(server === undefined)("on a real etcd", () => {
       ETCDCTL_PASSWORD: "hunter:2",
     });
     expect(await contentOf(reader)).toEqual({ one: "1" });
+
+    const named = { ...files, ETCDCTL_USER: "root:hunter:2", ETCDCTL_ENDPOINTS: node.clientUrl };
+    expect(await contentOf(await open(address.replace("etcds", "etcd"), named))).toEqual({
+      one: "1",
+    });
 
     const refusal = await open(address, { ...files, ETCDCTL_USER: "root:wrong-word" }).catch(
       (error) => error,

@@ -16,7 +16,7 @@ const HISTORY = "1h";
 /** Returns etcd's arguments, and writes the TLS files that they refer to. */
 export async function etcdArguments(
   logDir: string,
-  { nodeId, peers, clientUrl }: MemberRecord,
+  { nodeId, peers, clientUrl, selfSigned }: MemberRecord,
   { tls, flags = [] }: Pick<RaftMemberOptions, "tls" | "flags">,
 ): Promise<readonly string[]> {
   const peerUrl = peers[nodeId] ?? "";
@@ -33,7 +33,10 @@ export async function etcdArguments(
     "--log-outputs=stderr",
     "--auto-compaction-mode=periodic",
     `--auto-compaction-retention=${HISTORY}`,
+    // Any web page may call the JSON gateway. The store itself speaks only gRPC.
+    "--enable-grpc-gateway=false",
     ...(tls === undefined ? [] : await tlsArguments(logDir, tls)),
+    ...(tls === undefined && selfSigned === true ? ["--peer-auto-tls"] : []),
     ...flags,
   ];
 }

@@ -17,6 +17,7 @@ const reasons =
 /** Warnings that etcd logs on every start or shutdown, or when a peer leaves. */
 const routineWarnings = [
   /^simple token is not cryptographically signed/,
+  /^(?:automatically generate certificates|scheme is HTTP while key and cert files are present)/,
   /^Running http and grpc server on single port/,
   /^(?:Failed to detect|failed to update).*missing term information/s,
   /(?:server is stopping|[Ss]erver closed|use of closed network connection)$/,

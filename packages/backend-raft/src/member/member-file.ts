@@ -11,6 +11,8 @@ export interface MemberRecord {
   /** The peer URL of every founding node, including this one, by id. */
   readonly peers: Readonly<Record<string, string>>;
   readonly clientUrl: string;
+  /** Whether the `https` URLs in `peers` are served with certificates that etcd makes itself. */
+  readonly selfSigned?: boolean;
   /** Whether the node has ever joined a quorum. If it has, its Raft log must exist. */
   readonly joined: boolean;
 }

@@ -10,6 +10,8 @@ const urlPattern = /^https?:\/\/[^/?#@]+\/?$/;
 export interface UrlPolicy {
   readonly hasTls: boolean;
   readonly insecure: boolean;
+  /** Whether `https` on loopback needs no `tls`, because etcd makes the certificate. */
+  readonly allowsSelfSigned?: boolean;
 }
 
 /** @throws TypeError for an invalid id. */
@@ -30,7 +32,8 @@ export function checkUrl(name: string, url: unknown, policy: UrlPolicy): string 
   if (parsed === null || parsed.port === "")
     throw new TypeError(`${name} must look like https://host:2380, not ${describeValue(url)}`);
   const isSecure = parsed.protocol === "https:";
-  if (isSecure && !policy.hasTls)
+  const isSelfSigned = policy.allowsSelfSigned === true && isLoopback(parsed.hostname);
+  if (isSecure && !policy.hasTls && !isSelfSigned)
     throw new TypeError(`${name} (${parsed.origin}) uses https, which requires the \`tls\` option`);
   if (!isSecure && policy.hasTls)
     throw new TypeError(`${name} (${parsed.origin}) must use https when \`tls\` is set`);
@@ -59,6 +62,6 @@ export function bindable(url: string): string {
   return isAddress ? url : `${protocol}//0.0.0.0:${port}`;
 }
 
-function isLoopback(hostname: string): boolean {
+export function isLoopback(hostname: string): boolean {
   return hostname === "localhost" || hostname === "[::1]" || /^127(\.\d+){3}$/.test(hostname);
 }

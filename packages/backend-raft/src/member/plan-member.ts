@@ -9,34 +9,41 @@ import { BackendError } from "@engenho/sdk";
 import { isSwitchedOn } from "@engenho/sdk/internal";
 import type { RaftMemberOptions } from "../raft-options.ts";
 import { type MemberRecord, readMember } from "./member-file.ts";
-import { checkNodeId, checkUrl, defaultClientUrl } from "./member-urls.ts";
+import { checkNodeId, checkUrl, defaultClientUrl, type UrlPolicy } from "./member-urls.ts";
+import { foundingPeers, hasFixedPeers, withScheme } from "./self-signed-peers.ts";
 
 /** The validated options of this node. */
 export interface MemberSettings {
   readonly nodeId: string;
   readonly peers: Readonly<Record<string, string>> | undefined;
   readonly clientUrl: string | undefined;
-  /** Validates a URL that comes from `member.json` against the current options. */
-  readonly check: (name: string, url: string) => string;
+  /** For the URLs that come from `member.json`. */
+  readonly policy: UrlPolicy;
+  readonly flags: readonly string[];
 }
 
 /** @throws TypeError for invalid or insecure options. */
 export function checkMemberOptions(options: RaftMemberOptions): MemberSettings {
-  const { nodeId, peers, clientUrl, tls, insecure } = options;
+  const { nodeId, peers, clientUrl, tls, insecure, flags = [] } = options;
   const policy = { hasTls: tls !== undefined, insecure: isSwitchedOn(insecure) };
-  const check = (name: string, url: string): string => checkUrl(name, url, policy);
   const id = checkNodeId(nodeId);
   if (peers !== undefined && !Object.hasOwn(peers, id))
     throw new TypeError(`peers must include this node: ${id}`);
-  const checked = Object.entries(peers ?? {}).map(
-    ([peer, url]) => [checkNodeId(peer), check(`the URL of peer ${peer}`, url)] as const,
-  );
   return {
     nodeId: id,
-    peers: peers && Object.fromEntries(checked),
-    clientUrl: clientUrl === undefined ? undefined : check("clientUrl", clientUrl),
-    check,
+    // `etcdctl member add` prints self-signed URLs. A founder may not give them: see `firstStart`.
+    peers: peers && checkPeerUrls(peers, { ...policy, allowsSelfSigned: true }),
+    clientUrl: clientUrl === undefined ? undefined : checkUrl("clientUrl", clientUrl, policy),
+    policy,
+    flags,
   };
+}
+
+function checkPeerUrls(peers: MemberRecord["peers"], policy: UrlPolicy): MemberRecord["peers"] {
+  const checked = Object.entries(peers).map(
+    ([peer, url]) => [checkNodeId(peer), checkUrl(`the URL of peer ${peer}`, url, policy)] as const,
+  );
+  return Object.fromEntries(checked);
 }
 
 /** Where etcd keeps its data. */
@@ -52,7 +59,7 @@ export function dataDirectory(logDir: string): string {
  * @throws TypeError if a first start has no peers, or the options do not fit the stored URLs.
  */
 export async function planMember(logDir: string, settings: MemberSettings): Promise<MemberRecord> {
-  const { nodeId, peers, clientUrl, check } = settings;
+  const { nodeId, peers, clientUrl, policy } = settings;
   const known = await readMember(logDir);
   if (known !== undefined && known.nodeId !== nodeId)
     throw new BackendError("conflict", `${logDir} is the log directory of node ${known.nodeId}`);
@@ -65,14 +72,36 @@ export async function planMember(logDir: string, settings: MemberSettings): Prom
     );
   }
   if (known !== undefined && hasLog) {
-    if (!known.joined && peers !== undefined) checkPeers(logDir, known.peers, peers);
-    for (const [peer, url] of Object.entries(known.peers)) check(`the URL of peer ${peer}`, url);
-    return { ...known, clientUrl: check("clientUrl", clientUrl ?? known.clientUrl) };
+    const allowsSelfSigned = known.selfSigned === true;
+    if (!known.joined && peers !== undefined) {
+      if (!allowsSelfSigned) checkPeers(logDir, known.peers, peers);
+      else checkPeers(logDir, withScheme(known.peers, "http"), withScheme(peers, "http"));
+    }
+    checkPeerUrls(known.peers, { ...policy, allowsSelfSigned });
+    return { ...known, clientUrl: checkUrl("clientUrl", clientUrl ?? known.clientUrl, policy) };
   }
   if (peers === undefined)
     throw new TypeError(`peers is required on the first start: ${logDir} has no cluster yet`);
-  const own = clientUrl ?? defaultClientUrl(peers[nodeId] ?? "");
-  return { nodeId, peers, clientUrl: own, joined: false };
+  // A log without `member.json` comes from `etcdutl snapshot restore`, and has its URLs already.
+  return firstStart(settings, peers, !hasLog && !hasFixedPeers(settings.flags));
+}
+
+/** @throws TypeError if a founder has `https` peers, but no `tls` for its clients. */
+function firstStart(
+  { nodeId, clientUrl, policy }: MemberSettings,
+  given: MemberRecord["peers"],
+  isFounder: boolean,
+): MemberRecord {
+  const peers = isFounder ? foundingPeers(checkPeerUrls(given, policy)) : given;
+  const selfSigned = !policy.hasTls && Object.values(peers).some((url) => url.startsWith("https:"));
+  const ownUrl = (selfSigned ? withScheme(peers, "http") : peers)[nodeId] ?? "";
+  return {
+    nodeId,
+    peers,
+    clientUrl: clientUrl ?? defaultClientUrl(ownUrl),
+    ...(selfSigned && { selfSigned }),
+    joined: false,
+  };
 }
 
 /**
