@@ -1,10 +1,12 @@
 /** Opens a store in a Nomad cluster. */
 
 import { BackendError, type Capabilities, createBackend, type StoreBackend } from "@engenho/sdk";
+import { storedForm, type StoredFormOption } from "@engenho/sdk/internal";
 import { ApiClient } from "./api/api-client.ts";
 import { poolSize, scratchPoolSize } from "./api/connection-pool.ts";
 import { JobLocks } from "./jobs/job-locks.ts";
 import { jobNames } from "./jobs/job-names.ts";
+import { blankTokens } from "./jobs/job-tokens.ts";
 import { nomadJson } from "./jobs/nomad-json.ts";
 import { NomadDriver } from "./nomad-driver.ts";
 import { checkOptions, type NomadBackendOptions } from "./nomad-options.ts";
@@ -12,10 +14,15 @@ import { checkOptions, type NomadBackendOptions } from "./nomad-options.ts";
 /** The backend's name in errors and diagnostics. */
 const backendName = "nomad-http";
 
-const defaultTimeoutMs = 10_000;
+/** How long a response may be silent, unless `timeoutMs` is set. */
+export const defaultTimeoutMs = 10_000;
 
 /** Nomad's default `job_max_source_size`. Servers drop larger sources. */
 const maxBodyBytes = 1_000_000;
+
+const withoutTokens: StoredFormOption = {
+  [storedForm]: (envelope) => blankTokens(envelope).envelope,
+};
 
 /**
  * Opens a store whose resources are ordinary jobs, which Nomad runs.
@@ -58,12 +65,15 @@ export async function openWithPrefix(
     adopt: options.adopt ?? false,
     createNamespaces: options.createNamespaces ?? false,
     preserveCounts: options.preserveCounts ?? false,
+    vaultToken: options.vaultToken,
+    consulToken: options.consulToken,
     timeoutMs,
   });
   try {
     return await createBackend(driver, {
       name: backendName,
       adapters: [nomadJson],
+      ...withoutTokens,
       feedTimeoutMs: timeoutMs,
       // A test store allows for slow responses, but must notice a silent stream as soon as others.
       ...(prefix !== "" && { idleSyncMs: defaultTimeoutMs }),

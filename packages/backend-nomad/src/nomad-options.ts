@@ -12,6 +12,13 @@ export interface NomadBackendOptions {
    * without ACLs.
    */
   readonly token?: string;
+  /**
+   * The Vault token for a job whose file has an empty one, as every stored file that had one does.
+   * It is sent to Nomad, and never stored. Default: none.
+   */
+  readonly vaultToken?: string;
+  /** The same for Consul. Default: none. */
+  readonly consulToken?: string;
   /** The region of the store's jobs. Default: the agent's region. */
   readonly region?: string;
   /**
@@ -20,8 +27,8 @@ export interface NomadBackendOptions {
    */
   readonly namespace?: string;
   /**
-   * Certificates for `https`, in PEM. Default: the authorities of Node and the system, and no
-   * client certificate.
+   * Certificates for `https`, in PEM. With them, an `http` address is refused. Default: the
+   * authorities of Node and the system, and no client certificate.
    */
   readonly tls?: {
     /** The certificates to trust: a root or intermediate authority, or the server's own. */
@@ -86,6 +93,8 @@ const rules: { readonly [Name in keyof NomadBackendOptions]-?: Rule } = {
     (value) => typeof value === "string" && /^[!-~]+$/.test(value),
     "a secret ID without spaces or line breaks",
   ],
+  vaultToken: string,
+  consulToken: string,
   region: string,
   namespace: [
     (value) => isNonEmptyString(value) && value !== "*",
@@ -118,4 +127,6 @@ export function checkOptions(options: NomadBackendOptions): void {
     if ((value !== undefined || name === "address") && !isValid(value))
       throw new TypeError(`${name} must be ${description}`);
   }
+  if (options.tls !== undefined && new URL(options.address).protocol === "http:")
+    throw new TypeError("address is plain text: write https://, or remove `tls`");
 }

@@ -75,20 +75,31 @@ export function withHttpAuth(address: string, { NOMAD_HTTP_AUTH: auth }: Environ
   return url.href;
 }
 
-/** @param namesHost Whether the store's address has the form `nomad://host`, which means `http`. */
-export function warnOfIgnoredVariables(
-  environment: Environment,
-  server: URL,
-  namesHost: boolean,
-): void {
+/**
+ * The URL for `nomad://host`. It has TLS if `NOMAD_ADDR` names that server with `https`. The TLS
+ * variables alone do not say that, because they may be set for another cluster.
+ */
+export function urlOfHost(host: string, { NOMAD_ADDR: named = "" }: Environment): string {
+  const secure = URL.parse(`https://${host}`);
+  const isSecure = secure !== null && secure.origin === URL.parse(named)?.origin;
+  return `${isSecure ? "https" : "http"}://${host}`;
+}
+
+/** Whether the user has TLS settings for some server, which may be this one under another name. */
+export function hasTlsSettings(environment: Environment): boolean {
+  if (/^https:/i.test(environment["NOMAD_ADDR"] ?? "")) return true;
+  return Object.entries(environment).some(([name, value]) => value && tlsVariable.test(name));
+}
+
+export function warnOfIgnoredVariables(environment: Environment, server: URL): void {
   for (const [variable, value] of Object.entries(environment)) {
     if (!value) continue;
     if (variable.startsWith("NOMAD_VAR_")) {
       const advice =
-        "jobs get the defaults of their variables; apply `nomad job run -output` instead, run without VAULT_TOKEN and CONSUL_HTTP_TOKEN";
+        "jobs get the defaults of their variables; apply `nomad job run -output` instead";
       warnOfIgnoredVariable(variable, advice);
-    } else if (namesHost && tlsVariable.test(variable)) {
-      const advice = "nomad://host does not use TLS; for that, write nomad: and set NOMAD_ADDR";
+    } else if (server.protocol === "http:" && tlsVariable.test(variable)) {
+      const advice = `${server.host} is reached without TLS, unless NOMAD_ADDR names it with https://`;
       warnOfIgnoredVariable(variable, advice);
     }
   }

@@ -90,39 +90,3 @@ describe.skipIf(server === undefined)("a job that names no namespace", () => {
     expect(await shown(author, "api")).toEqual(asHcl(jobFile("api")));
   });
 });
-
-describe.skipIf(server === undefined)("a token in a job file", () => {
-  const secret = "hunter2";
-
-  test.each([
-    ["VAULT_TOKEN", "VaultToken"],
-    ["CONSUL_HTTP_TOKEN", "ConsulToken"],
-  ])("from %s gets a warning without its value, and is kept", async (variable, field) => {
-    const box = await sandbox();
-    const store = await box.open();
-    const output = ["job", "run", "-output", "-"];
-    const text = await box.command(output, jobFile("web"), { [variable]: secret });
-    expect(text).toContain(secret);
-    const { ref, warnings } = await store.apply("json", Buffer.from(text));
-    expect(warnings).toEqual([expect.stringMatching(`${field} .* unset ${variable}`)]);
-    expect(String(warnings)).not.toContain(secret);
-    expect(await shown(await box.open(), "web")).toEqual({ format: "json", text });
-    // An edited source would put the whole file into `meta`, which `list-jobs` may read.
-    expect((await box.job("web")).Meta).toEqual({ engenho_store: "engenho" });
-
-    const snapshot = await store.snapshot();
-    await store.delete(ref);
-    const lines: string[] = [];
-    await store.restore(snapshot, { onWarning: (line) => void lines.push(line) });
-    expect(lines).toEqual([expect.stringContaining(field)]);
-    expect(await store.snapshot()).toEqual(snapshot);
-  });
-
-  test("in HCL gets a warning too, but an empty one does not", async () => {
-    const store = await (await sandbox()).open();
-    const apply = (token: string) =>
-      store.apply("hcl", jobFile("web", { job: `vault_token = "${token}"` }));
-    expect((await apply(secret)).warnings).toEqual([expect.stringContaining("VaultToken")]);
-    expect(await apply("")).not.toHaveProperty("warnings");
-  });
-});

@@ -119,6 +119,16 @@ describe.skipIf(server === undefined)("tasks", () => {
     expect(await allocationCount(box)).toBe(2);
   });
 
+  test("a finished batch job with tokens does not run again after a comment edit", async () => {
+    const box = await sandbox();
+    const store = await box.open();
+    const job = `${batch}\nvault_token = "one"\nconsul_token = "two"`;
+    await store.apply("hcl", jobFile("web", { job, script: "true" }));
+    await expect.poll(() => box.job("web"), eventually).toMatchObject({ Status: "dead" });
+    await store.apply("hcl", jobFile("web", { job: `${job} # edited`, script: "true" }));
+    expect(await allocationCount(box)).toBe(1);
+  });
+
   test("an unchanged batch job runs again only after a delete or garbage collection", async () => {
     const box = await sandbox();
     const store = await box.open();

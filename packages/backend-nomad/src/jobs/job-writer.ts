@@ -94,7 +94,13 @@ export class JobWriter {
     for (let attempt = 1; ; attempt++) {
       const current = await this.#readExpected(key, expected);
       if (current === undefined || !isOwn(current, this.#options)) return undefined;
-      const stopped = withMeta({ ...current, Stop: true }, { [metaKeys.finished]: undefined });
+      const stopped = withMeta(
+        { ...current, Stop: true },
+        {
+          [metaKeys.finished]: undefined,
+          [metaKeys.legacyEnvelope]: undefined,
+        },
+      );
       const result = await this.#register(key, stopped, current);
       if ("warnings" in result) return result.index;
       const error = apiError(result, "none");
@@ -145,9 +151,10 @@ export class JobWriter {
         ? withCurrentCounts(draft.job, live)
         : { job: draft.job, hasOtherCounts: false };
     const version = current === undefined ? 0 : current.Version + 1;
-    const next = withMeta(withMark({ ...job, Stop: false }, { change, version, hasOtherCounts }), {
+    const mark = { change, version, hasOtherCounts, envelope: draft.envelope };
+    const next = withMeta(withMark({ ...job, Stop: false }, mark), {
       [metaKeys.store]: store,
-      [metaKeys.envelope]: draft.envelope,
+      [metaKeys.legacyEnvelope]: undefined,
       [metaKeys.legacyChange]: live?.Meta?.[metaKeys.legacyChange],
       [metaKeys.finished]: undefined,
     });
@@ -167,7 +174,8 @@ export class JobWriter {
     const response = await this.#options.client.send({
       ...jobEndpoint(current, "plan"),
       method: "POST",
-      body: { Job: unmarked, Diff: true },
+      // Nomad stores no Consul token, and would count it as a change. It ignores the Vault token.
+      body: { Job: { ...unmarked, ConsulToken: null }, Diff: true },
     });
     if (response.status !== 200) throw refusalError(response, next);
     const plan = parseResponse(response.text, "none") as {

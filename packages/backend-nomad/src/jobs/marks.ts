@@ -7,8 +7,11 @@ import { type Constraint, type Job, specOf, type StoreScope } from "./job.ts";
 export const metaKeys = {
   /** The name of the store that owns the job. */
   store: "engenho_store",
-  /** The compressed envelope, if it cannot be rebuilt from the source. */
-  envelope: "engenho_envelope",
+  /**
+   * Written by earlier releases: the compressed envelope. It shows the file to a token that may
+   * only list jobs, so the job's next version drops it.
+   */
+  legacyEnvelope: "engenho_envelope",
   /**
    * On a finished batch job that was registered as stopped so that it does not run again: the
    * version with that meaning.
@@ -26,7 +29,8 @@ const markTarget = "engenho";
 /**
  * Identifies the apply that produced a job version. It is stored as the constraint
  * `engenho != CHANGE/VERSION`, which always holds. Nomad ignores a registration that changes only
- * the source, but a changed constraint creates a version without restarting tasks.
+ * the source, but a changed constraint creates a version without restarting tasks. Its full form is
+ * `CHANGE/VERSION/FLAG/ENVELOPE`, without empty parts at the end.
  */
 export interface Mark {
   /** Unique for each apply. */
@@ -38,21 +42,24 @@ export interface Mark {
   readonly version: number;
   /** Whether `preserveCounts` made a group's count differ from the source. */
   readonly hasOtherCounts: boolean;
+  /** The sealed envelope, if it cannot be rebuilt from the source. */
+  readonly envelope: string | undefined;
 }
 
 /** Returns the job's mark. Jobs of other clients and of earlier releases have none. */
 export function markOf({ Constraints }: Partial<Job>): Mark | undefined {
   const text = Constraints?.findLast(isMark)?.RTarget;
   if (text === undefined) return undefined;
-  const [change = "", version, flag] = text.split("/");
-  return { change, version: Number(version), hasOtherCounts: flag === "counts" };
+  const [change = "", version, flag, envelope] = text.split("/");
+  return { change, version: Number(version), hasOtherCounts: flag === "counts", envelope };
 }
 
 /** Returns the job with this mark in place of any other, or with no mark. */
 export function withMark(job: Partial<Job>, mark: Mark | undefined): Partial<Job> {
   const Constraints = (job.Constraints ?? []).filter((constraint) => !isMark(constraint));
   if (mark !== undefined) {
-    const RTarget = `${mark.change}/${mark.version}${mark.hasOtherCounts ? "/counts" : ""}`;
+    const parts = [mark.change, mark.version, mark.hasOtherCounts ? "counts" : "", mark.envelope];
+    const RTarget = parts.join("/").replace(/\/+$/, "");
     Constraints.push({ LTarget: markTarget, Operand: "!=", RTarget });
   }
   return { ...job, Constraints };

@@ -14,7 +14,6 @@ import { referenceKey } from "../../reference/index.ts";
 import { awaitWrite, Deadline, WriteTicket } from "./await-write.ts";
 import type { Driver, Expected, Written } from "../driver.ts";
 import { checkEntry, driverFailure } from "./driver-calls.ts";
-import { equalBytes } from "../cache/bytes.ts";
 import { type Draft, type Entry, entryOf } from "../cache/entry.ts";
 import type { CacheUpdater } from "../changes/cache-updater.ts";
 import {
@@ -339,8 +338,9 @@ export class Writer {
   }
 
   /** Whether these bytes are already stored and no earlier write can still replace them. */
-  #isUnchanged({ ref, envelope, revision }: Entry, wanted: Uint8Array): boolean {
-    return equalBytes(envelope, wanted) && !this.#late.mayReplace(ref, revision);
+  #isUnchanged(present: Entry, wanted: Uint8Array): boolean {
+    const { ref, revision } = present;
+    return this.#state.matches(present, wanted) && !this.#late.mayReplace(ref, revision);
   }
 
   /** Creates a revision. Nothing has been sent yet, so an unexpected error has outcome `none`. */
