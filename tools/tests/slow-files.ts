@@ -97,6 +97,7 @@ const namesByFolder: Readonly<Record<string, readonly string[]>> = {
     "run-ending",
     "scenarios",
     "sessions",
+    "secret-values",
     "server-gone",
     "slow-machine",
     "smoke",

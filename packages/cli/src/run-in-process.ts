@@ -1,5 +1,6 @@
 /** Connects the command to the streams and signals of this process, and runs it. */
 
+import { maskSecrets } from "@engenho/sdk/internal";
 import { onFirstSignal } from "./terminal/first-signal.ts";
 import { main } from "./main.ts";
 import { untilRoom } from "./terminal/until-room.ts";
@@ -22,7 +23,7 @@ const nodeListeners = process.listeners("warning");
 process.removeAllListeners("warning");
 process.on("warning", (warning: NodeJS.ErrnoException) => {
   if (warning.code?.startsWith("ENGENHO_") === true)
-    (divertedLog ?? log)(`warning: ${visible(warning.message)}`);
+    (divertedLog ?? log)(`warning: ${visible(maskSecrets(warning.message))}`);
   else if (divertedLog === undefined) for (const listener of nodeListeners) listener(warning);
 });
 

@@ -11,6 +11,7 @@ import type { Terminal } from "../src/command.ts";
 import { layoutsOf } from "../src/mix/record.ts";
 import type { Layout } from "../src/mix/rules/layout.ts";
 import { withoutSecrets } from "../src/terminal/secrets.ts";
+import { runCommand } from "./run-command.ts";
 import { engenho, fileWith, temporaryDirectory } from "./support.ts";
 
 const silent: Terminal = {
@@ -66,6 +67,22 @@ test("doctor masks the error of an open store", async () => {
   const result = await engenho("doctor", address, "--backend", backend);
   expect(result.stdout).toContain("*** was refused");
   expect(JSON.stringify(result)).not.toContain(password);
+});
+
+test.for([
+  ["get", "throw new Error(quote)"],
+  ["doctor", "throw new Error(quote)"],
+  ["get", "process.emitWarning(quote, { code: 'ENGENHO_LOGIN' }); return createInMemoryBackend()"],
+] as const)("%s masks a password from the environment in: %s", async ([command, body]) => {
+  const password = randomUUID();
+  const backend = await pluginWith(`
+    const quote = "login with " + process.env.MYDB_PASSWORD + " was refused";
+    return { key: "a", async open() { ${body} } };`);
+  const target = command === "get" ? ["configmaps", "-s", "mine://host"] : ["mine://host"];
+  const environment = { MYDB_PASSWORD: password };
+  const { output } = await runCommand([command, ...target, "--backend", backend], { environment });
+  expect(output).toContain("login with *** was refused");
+  expect(output).not.toContain(password);
 });
 
 test("the progress line is masked", () => {

@@ -85,11 +85,12 @@ test("a report masks a subject's name, and errors that belong to no check", () =
 const missing = "./no-such-program";
 test.for([
   ["an address", () => addressSubject({ address: addressOf("host"), backends: [] })],
+  ["a template", () => programSubject({ exec: missing, template: addressOf("host/{store}") })],
+  // This comes last, because a process never forgets the value of a flag.
   [
     "a command",
     () => programSubject({ exec: `${missing} --password=${password}`, template: "db:{store}" }),
   ],
-  ["a template", () => programSubject({ exec: missing, template: addressOf("host/{store}") })],
 ] as const)("the password in %s is masked from before its subject loads", async ([, load]) => {
   expect(safeText(password)).toBe(password);
   await expect(load()).rejects.toBeInstanceOf(Error);

@@ -1,11 +1,17 @@
-/** Keeps the passwords of addresses out of the command's messages. */
+/** Keeps the secrets of addresses and of the environment out of the command's messages. */
 
-import { maskSecrets, protectAddress, protectArguments } from "@engenho/sdk/internal";
+import {
+  maskSecrets,
+  protectAddress,
+  protectArguments,
+  protectEnvironment,
+} from "@engenho/sdk/internal";
 import type { Terminal } from "../command.ts";
 
-/** Messages quote addresses, and a plugin's errors may quote their passwords. */
+/** Messages quote addresses, and a plugin's errors may quote any password that it reads. */
 export function withoutSecrets(terminal: Terminal, args: readonly string[]): Terminal {
   protectArguments(args);
+  protectEnvironment(terminal.environment);
   protectAddress(terminal.environment["ENGENHO_STORE"] ?? "");
   const { log, status } = terminal;
   return {

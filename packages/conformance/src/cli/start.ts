@@ -2,6 +2,7 @@
 
 import { currentScope } from "../stores/leaks/requirement-scope.ts";
 import { errorDetails, errorLine } from "../subject/error-line.ts";
+import { maskOutput } from "../subject/mask-output.ts";
 import { safeLines, safeText } from "../subject/safe-text.ts";
 import { type StopSignal, stopSignals } from "../verdict/verdict.ts";
 import { main } from "./main.ts";
@@ -15,6 +16,7 @@ const repeatedSignalMs = 1_000;
 let isExiting = false;
 let firstSignalMs: number | undefined;
 
+maskOutput();
 const terminal = createTerminal(process.stdout, process.env);
 const output = new RunOutput(terminal, printError);
 

@@ -1,7 +1,7 @@
 /** Makes an author's text safe for any output. */
 
 import { stripVTControlCharacters } from "node:util";
-import { maskAddresses, maskSecrets } from "@engenho/sdk/internal";
+import { maskAddresses, maskSecrets, maskValues, protectEnvironment } from "@engenho/sdk/internal";
 import { visible } from "./visible.ts";
 
 /** Dropping this many characters beside a cut removes what is left of a secret that it split. */
@@ -18,7 +18,15 @@ function maskUrls(text: string): string {
   return text.replaceAll(urlPassword, "***").replaceAll(passwordParameter, "***");
 }
 
+/** Masks the secrets of the environment and of `--exec`. */
+export function withoutValues(text: string): string {
+  // A subject may set variables at any time, such as from a `.env` file.
+  protectEnvironment(process.env);
+  return maskValues(text);
+}
+
 export function withoutSecrets(text: string): string {
+  protectEnvironment(process.env);
   return maskUrls(maskSecrets(text));
 }
 
@@ -28,11 +36,11 @@ export function safeText(text: string, limit: number = lengthLimit): string {
 }
 
 /**
- * Like {@link safeText}, for a name. It stays readable if a password happens to equal it, as
- * `postgres` often does.
+ * Like {@link safeText}, for a name. It stays readable if the password of an address happens to
+ * equal it, as `postgres` often does.
  */
 export function safeName(name: string): string {
-  return dropMiddle(escapeLine(maskUrls(maskAddresses(shorten(name)))), lengthLimit);
+  return dropMiddle(escapeLine(maskUrls(withoutValues(maskAddresses(shorten(name))))), lengthLimit);
 }
 
 /** Like {@link safeText}, for each line of a stack or a listing. */

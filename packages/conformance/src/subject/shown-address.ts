@@ -1,6 +1,7 @@
 /** Decides how output and reports spell an address, so that its commands can be pasted. */
 
 import { type BackendPlugin, redactMessage, redactAddress } from "@engenho/sdk";
+import { withoutValues } from "./safe-text.ts";
 
 /** A plugin's help with `//user@` or `//[USER[:PASSWORD]@]`. */
 const takesLoneUser = /\/\/\[?user(?:name)?(?:\[:\w+\])?@/i;
@@ -19,5 +20,5 @@ export function shownAddress(address: string, help: BackendPlugin["help"] = []):
     .replaceAll(/(?<=[?&])[\w.-]+=(\w+)(?=&|$)/g, (all, value: string) =>
       isHarmless(value) ? "" : all,
     );
-  return redactAddress(rest) === rest ? address : redactAddress(address);
+  return withoutValues(redactAddress(rest) === rest ? address : redactAddress(address));
 }

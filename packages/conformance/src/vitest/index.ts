@@ -26,7 +26,7 @@ import { isChildRemedy } from "../stores/children/start-child.ts";
 import { trackHandles } from "../stores/leaks/handle-tracker.ts";
 import { captureStrayErrors } from "../stores/leaks/stray-errors.ts";
 import { CannotRunError } from "../subject/cannot-run-error.ts";
-import { errorLine } from "../subject/error-line.ts";
+import { errorLine, safeCause } from "../subject/error-line.ts";
 import { safeName, safeText } from "../subject/safe-text.ts";
 import type { Subject } from "../subject/subject.ts";
 import { decides, failsRun } from "../verdict/outcome.ts";
@@ -101,7 +101,9 @@ function declareFailure(selected: readonly Requirement[], cause: unknown): void 
   const advice =
     "the first store is opened while vitest collects the tests, before any beforeAll: start a server in globalSetup, and skip the suite with a plain if";
   beforeAll(() => {
-    throw new CannotRunError(`${safeText(errorLine(cause))}; ${advice}`, { cause });
+    throw new CannotRunError(`${safeText(errorLine(cause))}; ${advice}`, {
+      cause: safeCause(cause),
+    });
   });
   declareTests(selected, ({ skip }) => skip());
 }

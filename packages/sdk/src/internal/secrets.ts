@@ -1,6 +1,7 @@
 /** Knows the addresses that a command was given, and masks their secrets in its output. */
 
 import { redactAddress, redactMessage } from "../plugin/index.ts";
+import { maskValues } from "../plugin/secret-values.ts";
 
 // A subject may import another copy of the suite, of any release, than the one that runs it.
 const key: unique symbol = Symbol.for("engenho.conformance.addresses");
@@ -36,9 +37,9 @@ export function maskAddresses(text: string): string {
   return masked;
 }
 
-/** Also masks their secrets where they stand alone. */
+/** Also masks their secrets where they stand alone, and those of variables and flags. */
 export function maskSecrets(text: string): string {
   let masked = maskAddresses(text);
   for (const address of addresses) masked = redactMessage(masked, address);
-  return masked;
+  return maskValues(masked);
 }

@@ -3,7 +3,9 @@
 /** A name that only suggests a secret, as `keyspace` does. */
 export const secretName: RegExp = /pass|pwd|secret|token|key|auth|cred|sig/i;
 
-const passwordName = /(?:(?<!by)pass|passphrase|passwd|password|pwd|secret|token|key)$/i;
+/** A name that ends like that of a secret. */
+export const passwordName: RegExp =
+  /(?:(?<!by)pass|passphrase|passwd|password|pwd|secret|token|key)$/i;
 
 /** A path names no login, although a directory may be called `key=1`. */
 const path = /^(?:dir:|[a-z]:\\|[^:=/\\]*[/\\])/i;

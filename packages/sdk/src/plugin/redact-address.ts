@@ -69,7 +69,7 @@ export function redactMessage(message: string, address: string): string {
 function withoutSecrets(text: string, address: string): string {
   const credentials = splitUserInfo(address)?.secret ?? "";
   let redacted = text;
-  for (const secret of secretsOf(address, credentials)) {
+  for (const secret of secretsOf(address)) {
     redacted = redacted.replaceAll(patternOf(secret), "***");
   }
   // Some systems take a password in place of the user name, so it stays masked inside a URL.
@@ -77,13 +77,15 @@ function withoutSecrets(text: string, address: string): string {
 }
 
 /** A password such as "redis" counts only as a whole word, or it would garble ordinary text. */
-function patternOf(secret: string): string | RegExp {
+export function patternOf(secret: string): string | RegExp {
   if (secret.length >= 8 && /[^a-z]/.test(secret)) return secret;
   const escaped = secret.replaceAll(/[$()*+.?[\\\]^{|}]/g, String.raw`\$&`);
   return new RegExp(`${wordStart}${escaped}(?![a-z\\d])`, "g");
 }
 
-function secretsOf(address: string, credentials: string): readonly string[] {
+/** Every spelling of each secret in the address, the longest first. */
+export function secretsOf(address: string): readonly string[] {
+  const credentials = splitUserInfo(address)?.secret ?? "";
   const hasSecret = credentials.includes(":") || isTokenLike(credentials);
   const password = hasSecret ? credentials.slice(credentials.indexOf(":") + 1) : "";
   const passwords = findPasswords(address).map(({ start, end }) =>
@@ -152,7 +154,7 @@ function upToSeparator(text: string): readonly string[] {
  * A client may quote a secret decoded, encoded again, or inside a JSON or JavaScript string.
  * Printing the fields of its error escapes that string once more.
  */
-function spellingsOf(secret: string): readonly string[] {
+export function spellingsOf(secret: string): readonly string[] {
   const plain = decodedOrSame(secret);
   const quoted = [JSON.stringify(plain).slice(1, -1), ...asInspected(plain)];
   const spellings = [

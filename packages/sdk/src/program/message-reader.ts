@@ -1,5 +1,6 @@
 /** Splits a program's stdout into JSON-RPC messages, one on each line. */
 
+import { maskValues } from "../plugin/secret-values.ts";
 import { isUtf8 } from "node:buffer";
 import { ProtocolError } from "./protocol-error.ts";
 
@@ -84,6 +85,6 @@ function parseLine(line: Buffer): JsonObject | undefined {
 
 /** A program may print its address, and a part of a password could not be masked later. */
 function startOf(line: string): string {
-  const start = line.slice(0, 20);
+  const start = maskValues(line).slice(0, 20);
   return /[@=]/.test(line) ? start.replace(/(?<=[:=]).+/s, "…") : start;
 }

@@ -3,6 +3,7 @@
 import { type ChildProcess, type ChildProcessByStdio, spawn } from "node:child_process";
 import type { Readable, Writable } from "node:stream";
 import { BackendError } from "../contract/index.ts";
+import { maskValues } from "../plugin/secret-values.ts";
 
 /**
  * How long to wait for stdout to close after the group was killed. Only a process that left the
@@ -47,7 +48,8 @@ export class ProcessGroup {
     const showsLog = environment["ENGENHO_DRIVER_LOG"] === "1";
     stderr.setEncoding("utf8").on("data", (text: string) => {
       if (showsLog) process.stderr.write(text);
-      this.#logTail = (this.#logTail + text).slice(-4 * MAX_LOG_LINE);
+      // A part of a secret could not be masked after a cut.
+      this.#logTail = maskValues(this.#logTail + text).slice(-4 * MAX_LOG_LINE);
     });
     const stopReaper = pid !== undefined && hasGroups ? startReaper(pid) : undefined;
     this.ended = this.#waitForEnd().then(async (how) => {

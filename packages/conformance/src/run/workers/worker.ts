@@ -13,6 +13,7 @@ import { measureSlowness } from "../../stores/timing/machine.ts";
 import { startWatchdog } from "../../stores/timing/watchdog.ts";
 import { errorLine } from "../../subject/error-line.ts";
 import { loadSource } from "../../subject/load-subject.ts";
+import { maskOutput } from "../../subject/mask-output.ts";
 import type { Subject } from "../../subject/subject.ts";
 import { stoppedAttempt } from "../../verdict/attempt.ts";
 import { stopSignals } from "../../verdict/verdict.ts";
@@ -59,6 +60,8 @@ fromCommand.on("close", () => {
   stopping.abort();
   void Promise.all([...running.values()].map(({ done }) => done)).then(() => process.exit(0));
 });
+
+maskOutput();
 
 // Writing to a pipe whose reader has gone is not an error of the subject.
 process.stdout.on("error", () => {});

@@ -4,13 +4,14 @@ import { createHash } from "node:crypto";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
-import { BackendError, redactAddress, type StoreBackend } from "@engenho/sdk";
+import { BackendError, type StoreBackend } from "@engenho/sdk";
 import { copyDirectory } from "@engenho/sdk/files";
 import { type RunningProgram, startProgram } from "@engenho/sdk/program";
-import { protectAddress } from "@engenho/sdk/internal";
+import { protectAddress, protectEnvironment } from "@engenho/sdk/internal";
 import { CannotRunError } from "../cannot-run-error.ts";
 import type { StoreContext, Subject } from "../subject.ts";
 import { type ProgramSource, rememberSource } from "../subject-source.ts";
+import { protectCommand, redactWords } from "./command-secrets.ts";
 import { killGroups, whilePaused } from "./process-signals.ts";
 import { splitCommand } from "./split-command.ts";
 import { truncateEntry } from "./truncate-entry.ts";
@@ -94,8 +95,9 @@ export async function programSubject(source: ProgramSource): Promise<Subject> {
     );
   }
   if (template !== undefined) protectAddress(template);
-  // The space makes `--password=…` a parameter.
-  for (const word of command) protectAddress(word.startsWith("-") ? ` ${word}` : word);
+  protectCommand(command);
+  // The SDK shortens what a program prints, and must know the secrets before that.
+  protectEnvironment(environment);
   const programs = new Programs(command, template);
   const methods = template === undefined ? new Set<string>() : await probeMethods(programs);
 
@@ -123,7 +125,9 @@ export async function programSubject(source: ProgramSource): Promise<Subject> {
   };
 
   const subject: Subject = {
-    name: `driver program ${command.map((word) => basename(redactWord(word))).join(" ")}`,
+    name: `driver program ${redactWords(command)
+      .map((word) => basename(word))
+      .join(" ")}`,
     open,
     reopen: open,
     ...(template === undefined && { crash: copyFiles }),
@@ -145,11 +149,6 @@ export async function programSubject(source: ProgramSource): Promise<Subject> {
   };
   rememberSource(subject, source);
   return subject;
-}
-
-/** Masks `--password=…` and the passwords of URLs. */
-export function redactWord(word: string): string {
-  return redactAddress(` ${word}`).slice(1);
 }
 
 /** Opens one store to learn which optional methods the program has. */
