@@ -1,7 +1,7 @@
 /** A plugin for addresses such as `sqlite:./shop`, on Bun's own SQLite client. */
 
 import { Database } from "bun:sqlite";
-import { copyFileSync, existsSync, rmSync } from "node:fs";
+import { copyFileSync, existsSync, rmSync, writeFileSync } from "node:fs";
 import { resolve } from "node:path";
 import {
   BackendError,
@@ -40,6 +40,8 @@ function keyOf({ kind, name, namespace }: ResourceRef): string {
 }
 
 function openExclusively(file: string): Database {
+  // Stores hold Secrets, and SQLite would let every user read a new file.
+  if (!existsSync(file)) writeFileSync(file, "", { flag: "a", mode: 0o600 });
   const db = new Database(file);
   try {
     db.run("PRAGMA locking_mode = EXCLUSIVE");

@@ -1,5 +1,6 @@
 /** A backend on one SQLite file. The driver only stores entries; `createBackend` does the rest. */
 
+import { existsSync, writeFileSync } from "node:fs";
 import { DatabaseSync } from "node:sqlite";
 import {
   BackendError,
@@ -40,6 +41,8 @@ function entryOf({ kind, namespace, name, envelope, revision }: Row): StoredEntr
 }
 
 function openExclusively(path: string): DatabaseSync {
+  // Stores hold Secrets, and SQLite would let every user read a new file.
+  if (!existsSync(path)) writeFileSync(path, "", { flag: "a", mode: 0o600 });
   const db = new DatabaseSync(path);
   try {
     db.exec(`PRAGMA locking_mode = EXCLUSIVE; BEGIN EXCLUSIVE;

@@ -24,7 +24,7 @@ if (verb === "push") {
     onKept: (ref, reason) => console.error(`kept ${ref.kind} ${ref.name}: ${reason}`),
   });
 } else {
-  await mkdir(directory);
+  await mkdir(directory, { mode: 0o700 }); // The manifests may include Secrets.
   for (const { ref } of decodeSnapshot(await cluster.snapshot())) {
     const name = encodeURIComponent([ref.kind, ref.namespace, ref.name].filter(Boolean).join("_"));
     await writeFile(join(directory, `${name}.yaml`), (await cluster.get(ref, "yaml")).body);

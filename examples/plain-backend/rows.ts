@@ -1,5 +1,6 @@
 /** The storage: one SQLite row per resource. */
 
+import { existsSync, writeFileSync } from "node:fs";
 import { DatabaseSync } from "node:sqlite";
 import { BackendError, type ErrorCode, type ResourceRef, type Revision } from "@engenho/sdk";
 import { decodeEnvelope } from "./wire.ts";
@@ -14,6 +15,8 @@ export class Rows {
   readonly #db: DatabaseSync;
 
   constructor(path: string) {
+    // Stores hold Secrets, and SQLite would let every user read a new file.
+    if (!existsSync(path)) writeFileSync(path, "", { flag: "a", mode: 0o600 });
     this.#db = new DatabaseSync(path);
     try {
       // WAL with synchronous = NORMAL gives "process" durability: a commit is written but not

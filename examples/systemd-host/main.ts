@@ -23,7 +23,7 @@ try {
     for (const name of ["web.service.yaml", "web.timer.yaml"])
       await store.apply("yaml", await readFile(join(import.meta.dirname, name)));
   } else if (command === "save") {
-    await writeFile(file, await store.snapshot());
+    await writeFile(file, await store.snapshot(), { mode: 0o600 });
   } else if (command === "restore") {
     await store.restore(await readFile(file));
   } else {

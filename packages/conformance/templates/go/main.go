@@ -74,7 +74,7 @@ func (s *store) open(p params) (any, error) {
 	return object{"protocol": 1, "name": "go-files", "capabilities": capabilities}, nil
 }
 
-// path hashes the reference, because names such as "../a" are valid and must not leave the directory.
+// path hashes the reference, because names such as "/a" are valid and must not leave the directory.
 func (s *store) path(e entry) string {
 	hash := sha256.Sum256([]byte(fmt.Sprintf("%q %q %q", e.Kind, e.Namespace, e.Name)))
 	return filepath.Join(s.directory, fmt.Sprintf("%x.json", hash))

@@ -12,7 +12,8 @@ export interface MyBackendOptions {
 }
 
 /**
- * Opens the store. If opening fails, release every lock and connection before you throw.
+ * Opens the store. If opening fails, release every lock and connection before you throw. Stores
+ * hold Secrets, so create files with mode 0o600 and directories with 0o700.
  *
  * @example
  * await using store = await openMyBackend();

@@ -1,6 +1,6 @@
 /** Opens a my-backend store. */
 
-import { existsSync } from "node:fs";
+import { existsSync, writeFileSync } from "node:fs";
 import { DatabaseSync } from "node:sqlite";
 import { BackendError, createBackend, type StoreBackend } from "@engenho/sdk";
 import { createMyBackendDriver, tables } from "./driver.ts";
@@ -20,6 +20,8 @@ export async function openMyBackend(options: MyBackendOptions): Promise<StoreBac
   const { location, create = true, defaultNamespace } = options;
   if (!create && !existsSync(location))
     throw new BackendError("not_found", "the store does not exist: check the address");
+  // Stores hold Secrets, and SQLite would let every user read a new file.
+  if (!existsSync(location)) writeFileSync(location, "", { flag: "a", mode: 0o600 });
   const db = new DatabaseSync(location, { timeout: 10_000 });
   try {
     if (create) db.exec(tables);
