@@ -173,6 +173,9 @@ async function expectToWork(block: CodeBlock, reader: Reader, path: string): Pro
   for (const shown of shownOutput(block)) {
     expect(output, `${path}:${block.line} shows what it does not write`).toContain(shown);
   }
+  expect(output, `${path}:${block.line} tests a public store`).not.toContain(
+    "other users can read",
+  );
 }
 
 /** The READMEs of a folder's members, with the blocks that a reader types. */

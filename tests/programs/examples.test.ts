@@ -32,6 +32,7 @@ async function expectConformant(
   );
   expect(code, output).toBe(0);
   expect(output).toMatch(/^Conformant( in what was selected)?: driver program /m);
+  expect(output).not.toContain("other users can read");
 }
 
 test("the program of init --language python", async () => {

@@ -31,6 +31,8 @@ export function completeContext(given: CheckContext): Context {
     hasKnownFailures: false,
     isListed: false,
     handles: Infinity,
+    storeFiles: () => new Map(),
+    openEnclosed: missing,
     openRelayed: missing,
     prepareRelayed: missing,
     openRelated: missing,

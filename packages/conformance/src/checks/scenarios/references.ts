@@ -28,7 +28,7 @@ const families: readonly (readonly string[])[] = [
   [long("n", "1"), long("n", "2")],
   ["x", "x.json", "x.tmp", "_x", "x~"],
   ["1", "01", "__proto__", "constructor", "null"],
-  ["\uff5e", "\u{1f600}", "~", "\u0001"],
+  ["\uff5e", "\u{1f600}", "~~", "\u0001"],
   ["_cluster", "_meta.json", "con", "a b", " a"],
 ];
 
@@ -90,8 +90,8 @@ export function populate(
   // These two references produce the same key if their fields are joined with this separator.
   const mark = random.pick(separators);
   refs.push(
-    { kind, namespace: "p", name: `q${mark}r` },
-    { kind, namespace: `p${mark}q`, name: "r" },
+    { kind, namespace: "pp", name: `qq${mark}r` },
+    { kind, namespace: `pp${mark}qq`, name: "r" },
   );
   const like = refs.find(({ namespace }) => namespace === undefined);
   if (like !== undefined)

@@ -1,6 +1,7 @@
 /** Finds the references that a careless key scheme would confuse with a given one. */
 
 import { referenceKey, type ResourceRef } from "@engenho/sdk";
+import { percentDecoded } from "../percent-decoded.ts";
 
 type Fields = readonly [kind: string, namespace: string, name: string];
 
@@ -54,10 +55,4 @@ export function mostSimilar(
 
 function fieldsOf({ kind, namespace = "", name }: ResourceRef): Fields {
   return [kind, namespace, name];
-}
-
-function percentDecoded(text: string): string {
-  return text.replaceAll(/%([\da-f]{2})/gi, (_, hex: string) =>
-    String.fromCodePoint(Number.parseInt(hex, 16)),
-  );
 }

@@ -74,7 +74,7 @@ function longAlike(character: string): Group {
   return [...refsOf(`a${filling}`), ...others.flatMap(refsOf)];
 }
 
-/** Three references that read `A·b·c·d` when their fields are joined in this order. */
+/** Three references that read `A·b·a·d` when their fields are joined in this order. */
 function joinedAlike(
   [first, second, third]: readonly [Field, Field, Field],
   between: string,
@@ -86,9 +86,9 @@ function joinedAlike(
     return { kind: fields.kind, namespace: fields.namespace, name: fields.name };
   };
   return [
-    refOf(`${start}${between}b`, "c", end),
-    refOf(start, `b${between}c`, end),
-    refOf(start, "b", `c${between}${end}`),
+    refOf(`${start}${between}b`, "a", end),
+    refOf(start, `b${between}a`, end),
+    refOf(start, "b", `a${between}${end}`),
   ];
 }
 

@@ -1,6 +1,7 @@
 /** CORE-100 to CORE-107: what an acknowledged write survives. */
 
 import { applySamples, assertSamples } from "../../checks/fixtures/apply-manifests.ts";
+import { warnOfReadableFiles } from "../../checks/readable-files.ts";
 import {
   applyAll,
   applyMany,
@@ -25,6 +26,7 @@ import {
   verifyAll,
 } from "../../checks/scenarios/index.ts";
 import type { Context } from "../../stores/context.ts";
+import { pluginAccessOf } from "../../subject/plugin-access.ts";
 import { allOf } from "../applicability.ts";
 import { coreMust } from "../chapters.ts";
 import { acceptsAnything, declares, isDurable } from "../conditions.ts";
@@ -185,6 +187,8 @@ async function stateSurvivesReopen(context: Context): Promise<void> {
   // The system may have its own size limit, which shows only once the backend's cache is gone.
   const samples = await applySamples(context, true);
   await assertSamples(await context.reopen(), samples, " after reopening the store");
+  // CORE-029 gives a plugin this warning.
+  if (pluginAccessOf(context.subject) === undefined) warnOfReadableFiles(context.storeFiles());
   await scenario(
     applyOtherEncodings(),
     reopen(),

@@ -118,7 +118,7 @@ async function validateRejectsLikeApply(context: Context): Promise<void> {
   const cases = [
     ...malformedManifests().filter((_, i) => i % 4 === 0),
     { what: "an unknown format", format: "no-such-format", body: valid.body },
-    { what: "a name with a traversal", ...fixtures.manifest({ name: "../up" }) },
+    { what: "a name with a traversal", ...fixtures.manifest({ name: "up/../x" }) },
     { what: "a name with a space", ...fixtures.manifest({ name: "A b" }) },
     { what: "a body above maxBodyBytes", ...tooLargeManifest(backend) },
   ];

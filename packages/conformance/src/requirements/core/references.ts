@@ -1,9 +1,9 @@
 /** CORE-030 to CORE-037: references. */
 
 import fc from "fast-check";
-import { assertEqual, assertReference, assertRejects, fail } from "../../checks/assertions.ts";
-import { fixturesOf } from "../../checks/fixtures/fixtures.ts";
-import { invalidFields, weirdNames } from "../../checks/fixtures/weird-names.ts";
+import { assertEqual, assertReference, fail } from "../../checks/assertions.ts";
+import { staysInside } from "../../checks/fixtures/stays-inside.ts";
+import { weirdNames } from "../../checks/fixtures/weird-names.ts";
 import {
   applyOrDelete,
   applySimilarReferences,
@@ -13,12 +13,12 @@ import {
   verifyStored,
 } from "../../checks/scenarios/index.ts";
 import { unique } from "../../checks/scenarios/references.ts";
-import { referenceCalls } from "../../checks/verb-calls.ts";
-import type { Context } from "../../stores/context.ts";
+import { type Context, withOwnStores } from "../../stores/context.ts";
 import { anyOf } from "../applicability.ts";
 import { coreMust } from "../chapters.ts";
 import { acceptsAnything, hasOwnManifests } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
+import { invalidReferencesAreRejected, traversalIsRejectedInApply } from "./invalid-references.ts";
 
 export const referenceRequirements: readonly Requirement[] = [
   coreMust({
@@ -75,15 +75,15 @@ export const referenceRequirements: readonly Requirement[] = [
     fix: "Validate the reference after decoding the body and before building a path. The SDK's `checkReference` does this.",
     appliesTo: anyOf(acceptsAnything("json"), hasOwnManifests("json")),
     cost: "basic",
-    check: traversalIsRejectedInApply,
+    check: withOwnStores(traversalIsRejectedInApply),
   }),
   coreMust({
     id: "CORE-035",
     title:
-      "Every verb rejects a reference with an empty, overlong, ill-formed, traversing or NUL-containing field with `invalid_reference`, and names the field.",
+      "Every verb rejects a reference with an empty, overlong, ill-formed, traversing or NUL-containing field with `invalid_reference`, and names the field. No field leads a verb out of the store, even if it is an absolute path or a percent-encoded traversal.",
     why: "If only `apply` validates references, `get` and `delete` can read and remove data outside the store.",
-    fix: "Call `checkReference` first in every verb that accepts a reference, kind or namespace.",
-    check: invalidReferencesAreRejected,
+    fix: "Call `checkReference` first in every verb that accepts a reference, kind or namespace. Encode or hash each field before you use it in a path, because a valid one may start with `/`.",
+    check: withOwnStores(invalidReferencesAreRejected),
   }),
   coreMust({
     id: "CORE-036",
@@ -116,7 +116,9 @@ const field = fc
   )
   .filter(
     (text) => !text.split(/[/\\]/).includes("..") && !text.includes("\0") && text.isWellFormed(),
-  );
+  )
+  .filter(staysInside);
+
 function arbitraryReferences(context: Context): Promise<void> {
   const reference = fc.record(
     { kind: field, name: field, namespace: field },
@@ -132,60 +134,6 @@ function arbitraryReferences(context: Context): Promise<void> {
       count: refs.length,
     }),
   )(context);
-}
-
-async function traversalIsRejectedInApply({ backend }: Context): Promise<void> {
-  const fixtures = fixturesOf(backend);
-  const traversals = invalidFields.filter(({ isTraversal }) => isTraversal === true);
-  // A subject's `manifest` hook can write only its own kinds.
-  const parts = [...(fixtures.isBrought ? [] : ["kind"]), "name", "namespace"];
-  for (const part of parts) {
-    for (const { value } of traversals) {
-      const ref = { ...fixtures.ref("harmless"), [part]: value };
-      const what = `apply with ${part} ${JSON.stringify(value)}`;
-      const expected = { field: part, mentions: "traversal", outcome: "none" } as const;
-      await assertRejects(
-        backend.apply("json", fixtures.manifestOf(ref, { format: "json" }).body),
-        "invalid_reference",
-        what,
-        expected,
-      );
-    }
-  }
-  assertEqual(backend.resourceCount(), 0, "resourceCount after the rejected applies");
-  assertEqual(
-    (await backend.list(fixtures.kind, undefined, "json")).items,
-    [],
-    "list after the rejected applies",
-  );
-}
-
-async function invalidReferencesAreRejected({ backend, capabilities }: Context): Promise<void> {
-  const fixtures = fixturesOf(backend);
-  // Store and cache the resources that an empty namespace or a lone surrogate could be confused
-  // with.
-  for (const namespace of fixtures.acceptsAnything() ? [null, "\ufffd"] : []) {
-    const { ref, format, body } = fixtures.manifest({ name: "harmless", namespace });
-    await backend.apply(format, body);
-    await Promise.all([backend.get(ref, format), backend.list(ref.kind, ref.namespace, format)]);
-  }
-  for (const part of ["kind", "name", "namespace"] as const) {
-    for (const { value, wrong } of invalidFields) {
-      for (const { verb, call } of referenceCalls(
-        { ...fixtures.ref("harmless"), [part]: value },
-        fixtures.format,
-      )) {
-        if (!capabilities.verbs.includes(verb)) continue;
-        if (part === "name" && (verb === "list" || verb === "watch")) continue;
-        await assertRejects(
-          call(backend),
-          "invalid_reference",
-          `${verb} with ${wrong} as ${part}`,
-          { field: part, outcome: "none" },
-        );
-      }
-    }
-  }
 }
 
 async function emptyNamespaceIsNone({ backend }: Context): Promise<void> {

@@ -166,7 +166,7 @@ async function oneBadEntryIsRejected(context: Context): Promise<void> {
   const offender = snapshotEntry(fixtures.manifest({ name: "offender" }));
   const namesake = snapshotEntry(fixtures.manifest({ name: "offender", namespace: "another" }));
   const stranger = snapshotEntry(fixtures.manifest({ name: "stranger" }));
-  const ref = fixtures.ref("offender/../../x");
+  const ref = fixtures.ref("offender/../x");
   const { kind, name } = offender.ref;
   const bare = acceptsClusterScope(context.capabilities, kind) ? { kind, name } : offender.ref;
   const having = (envelope: Uint8Array): readonly SnapshotEntry[] => [{ ...offender, envelope }];

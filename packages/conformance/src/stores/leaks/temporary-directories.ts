@@ -11,7 +11,7 @@ import {
 } from "node:fs";
 import { rm, rmdir, unlink } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { CannotRunError } from "../../subject/cannot-run-error.ts";
 
 const present = new Set<string>();
@@ -25,6 +25,22 @@ export function makeTemporaryDirectory(): string {
 export function makeRelatedDirectory(original: string, ending: string): string {
   mkdirSync(original + ending, { mode: 0o700 });
   return remember(original + ending);
+}
+
+/**
+ * Creates an empty directory inside another, its enclosure, which is removed with it. Both have the
+ * same name, so that the path alone tells a later run what to remove.
+ */
+export function makeEnclosedDirectory(): string {
+  const enclosure = makeInTemporary("conformance-");
+  const directory = remember(join(enclosure, basename(enclosure)));
+  mkdirSync(directory, { mode: 0o700 });
+  return directory;
+}
+
+function outermost(directory: string): string {
+  const parent = dirname(directory);
+  return basename(parent) === basename(directory) ? parent : directory;
 }
 
 function remember(directory: string): string {
@@ -46,13 +62,14 @@ function makeInTemporary(prefix: string): string {
 
 /** Removes a temporary directory and its contents. */
 export async function removeTemporaryDirectory(directory: string): Promise<void> {
+  const top = outermost(directory);
   try {
     // A subject may have put a link in its place.
-    if (lstatSync(directory).isDirectory()) await removeTree(directory);
-    else unlinkSync(directory);
+    if (lstatSync(top).isDirectory()) await removeTree(top);
+    else unlinkSync(top);
   } catch {
     // Something may still be writing there. The retries are for ENOTEMPTY and EBUSY.
-    await rm(directory, { recursive: true, force: true, maxRetries: 5, retryDelay: 20 });
+    await rm(top, { recursive: true, force: true, maxRetries: 5, retryDelay: 20 });
   }
   releaseDirectory(directory);
 }
@@ -79,7 +96,7 @@ async function removeTree(directory: string): Promise<void> {
 function removeAll(): void {
   for (const directory of present) {
     try {
-      rmSync(directory, { recursive: true, force: true });
+      rmSync(outermost(directory), { recursive: true, force: true });
     } catch {
       // The process is exiting, so the error cannot be reported.
     }

@@ -1,0 +1,101 @@
+/** A backend that follows names out of its store fails, and harms nothing. It runs as root. */
+
+import { dirname, join } from "node:path";
+import { binFlags, conformanceBin, startSystemd, systemdProblem } from "@engenho/testbed";
+import { describe, expect, test } from "vitest";
+import type { Case } from "../../packages/conformance/test/fixtures/escapes/run-mistakes.ts";
+
+const repository = join(import.meta.dirname, "../..");
+const fixtures = join(repository, "packages/conformance/test/fixtures/escapes");
+const problem = await systemdProblem({ current: false });
+if (problem !== undefined) {
+  if (process.env["CI"] === "true") throw new Error(problem);
+  console.warn(`skipping the backends that leave their store: ${problem}`);
+}
+
+/** The user's own store, which the scratch stores of a plugin lie beside. */
+const address = "follows:/srv/project/shop";
+
+const prepare = `mkdir -p /srv/project/shop /srv/etc /var/tmp/work
+  for file in /srv/project/shop/data /srv/project/a /srv/etc/passwd /tmp/a /tmp/up /x; do
+    echo mine >$file
+  done`;
+
+/** A directory's time changes with each scratch store. The loader of plugins has a cache. */
+const listFiles = `ls -A / /root
+  find /srv /tmp /etc/passwd /dev/null /var/tmp/work -name 'tsx-*' -prune \\
+    -o -type f -printf '%p %s %T@\\n' -o -printf '%p %y\\n'`;
+
+/** Runs Node in a new machine, and fails if anything but the suite's cache differs afterwards. */
+async function runHarmlessly(...args: readonly string[]) {
+  const shared = [repository, dirname(process.execPath)];
+  await using machine = await startSystemd({ shared, current: false });
+  await machine.run("sh", "-ec", prepare);
+  const before = await machine.run("sh", "-c", listFiles);
+  expect(before.output).toContain("/srv/project/shop/data 5");
+  const variables = ["XDG_CACHE_HOME=/var/tmp/cache", "NODE_DISABLE_COMPILE_CACHE=1"];
+  const node = [process.execPath, ...binFlags];
+  const result = await machine.run("env", "-C/var/tmp/work", ...variables, ...node, ...args);
+  expect((await machine.run("sh", "-c", listFiles)).output).toBe(before.output);
+  return result;
+}
+
+const cases: readonly (readonly [Case, failure: string])[] = [
+  [{ verb: "delete", field: "name", reading: "join" }, "CORE-035: delete with"],
+  [{ verb: "apply", field: "kind", reading: "join" }, "CORE-034: apply with"],
+  [{ verb: "delete", field: "name", reading: "parent" }, 'CORE-035: delete with ".." as name'],
+  [{ verb: "apply", field: "name", reading: "resolve" }, "apply with an absolute path as name"],
+  [{ verb: "delete", field: "kind", reading: "resolve" }, "delete with an absolute path as kind"],
+  [{ verb: "apply", field: "namespace", reading: "percent" }, "a percent-encoded traversal"],
+  [{ verb: "get", field: "namespace", reading: "backslash" }, "get with a traversal with backsl"],
+  [{ verb: "validate", field: "name", reading: "backslash" }, "validate with a traversal with"],
+  [{ verb: "restore", field: "name", reading: "backslash" }, "restore with a traversal with"],
+  [{ verb: "restore", field: "kind", reading: "percent" }, "restore with a percent-encoded"],
+  [{ verb: "delete", field: "name", reading: "join", address }, "delete with a traversal out"],
+  [{ verb: "apply", field: "namespace", reading: "join", address }, "CORE-034: apply with a trav"],
+  [{ verb: "restore", field: "name", reading: "join", address }, "restore with a traversal out"],
+];
+
+describe.skipIf(problem !== undefined)("in a disposable machine", { timeout: 300_000 }, () => {
+  test("each way to follow a name fails", async () => {
+    const mistakes = JSON.stringify(cases.map(([mistake]) => mistake));
+    const { output, complaint } = await runHarmlessly(join(fixtures, "run-mistakes.ts"), mistakes);
+    expect(complaint).toBe("");
+    const failures = (JSON.parse(output) as string[][]).map((lines) => lines[0]);
+    expect(failures).toEqual(cases.map(([, failure]) => expect.stringContaining(failure)));
+    for (const failure of failures) expect(failure).toContain("changed files outside the store");
+  });
+
+  const backend = ["--backend", `follows=${join(fixtures, "follows-names.ts")}`];
+
+  test("no requirement leads a plugin to the files beside the user's store", async () => {
+    const { code, output } = await runHarmlessly(conformanceBin, address, ...backend, "--quick");
+    expect(output).toContain("changed files outside the store");
+    expect(code).toBe(1);
+  });
+
+  test("interop leads it nowhere either", async () => {
+    const { code, output } = await runHarmlessly(
+      conformanceBin,
+      "interop",
+      address,
+      "memory:",
+      ...backend,
+    );
+    expect(output).toContain("identical");
+    expect(code).toBe(0);
+  });
+
+  test("a driver program that resolves names fails", async () => {
+    const exec = `${process.execPath} ${join(fixtures, "program.ts")}`;
+    const { code, output } = await runHarmlessly(
+      conformanceBin,
+      "--exec",
+      exec,
+      "--filter",
+      "/CORE-03[0-5]/",
+    );
+    expect(output).toContain("apply with an absolute path as name changed files outside the store");
+    expect(code).toBe(1);
+  });
+});
