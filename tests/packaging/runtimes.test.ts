@@ -134,6 +134,20 @@ describe.for(runtimes)("$name", ({ name, program, run, start, plugin, peer, diff
       }
     });
 
+    test("what a subject prints to its console has no secret", async () => {
+      const source = `console.log("login with " + process.env.MYDB_PASSWORD);`;
+      await writeFile(join(project, `prints-${name}.js`), source);
+      const { output } = await shell(`MYDB_PASSWORD=hunter2 ${conformance} ./prints-${name}.js`);
+      expect(output).toContain("login with ***");
+    });
+
+    test.runIf(name === "Bun")("the example's new store is private", async () => {
+      const script = `umask 022; ${conformance} mine:./c ${backend} --filter CORE-029`;
+      const { code, output } = await shell(script);
+      expect(code, output).toBe(0);
+      expect(output).not.toContain("other users can read");
+    });
+
     test("engenho test runs the suite, and interop exchanges snapshots", async () => {
       const { code, output } = await shell(`
         ${start}engenho test mine:./b ${backend} --filter CORE-001

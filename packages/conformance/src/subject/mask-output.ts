@@ -1,6 +1,7 @@
 /** Keeps the secrets of the environment and of `--exec` out of what a subject's own code prints. */
 
-import { protectEnvironment } from "@engenho/sdk/internal";
+import { Console } from "node:console";
+import { otherRuntime, protectEnvironment } from "@engenho/sdk/internal";
 import { withoutValues } from "./safe-text.ts";
 
 /** Wraps the `write` of this process's stdout and stderr, which `console` calls too. */
@@ -11,6 +12,9 @@ export function maskOutput(): void {
     const write = stream.write.bind(stream) as (chunk: unknown, ...rest: unknown[]) => boolean;
     stream.write = (chunk: unknown, ...rest: unknown[]) => write(masked(chunk), ...rest);
   }
+  // The consoles of Bun and Deno write past the streams.
+  if (otherRuntime !== undefined)
+    Object.assign(console, new Console(process.stdout, process.stderr));
 }
 
 /** Bytes without a secret pass unchanged, because they may end within a character. */
