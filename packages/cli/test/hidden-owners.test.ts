@@ -1,6 +1,6 @@
 /** The faces where the system does not show who owns a connection, as on macOS and Windows. */
 
-import { readFile, stat, writeFile } from "node:fs/promises";
+import { chmod, chown, readFile, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { freePorts, helm, kubectl, serverForTests } from "@engenho/testbed";
 import { describe, expect, test } from "vitest";
@@ -74,6 +74,24 @@ describe.runIf(isRoot && realKubectl)("the command's simulated API", () => {
     const third = await start();
     expect(await kubectlWith(kubeconfig, "get secrets")).toMatchObject({ status: 1 });
     expect(await kubectlWith(third.kubeconfig, "get secrets")).toMatchObject({ status: 0 });
+  });
+
+  test.for([
+    { uid: 65_534, mode: 0o600 },
+    { uid: 0, mode: 0o640 },
+  ])("replaces credentials that another user may know: %o", async ({ uid, mode }) => {
+    const [port] = await freePorts(1);
+    const state = await temporaryDirectory();
+    const saved = join(state, "engenho", `serve-${port}.json`);
+    const savedByServer = async (): Promise<string> => {
+      const command = [...hidingOwners["without /proc"], ...serve, "--port", `${port}`];
+      await (await startServer(command, { XDG_STATE_HOME: state })).stop();
+      return readFile(saved, "utf8");
+    };
+    const known = await savedByServer();
+    await Promise.all([chown(saved, uid, 0), chmod(saved, mode)]);
+    expect(await savedByServer()).not.toBe(known);
+    expect(await stat(saved)).toMatchObject({ uid: 0, mode: 0o100600 });
   });
 
   test("starts closed even if it cannot save its credentials", async () => {

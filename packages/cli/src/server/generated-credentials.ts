@@ -1,11 +1,11 @@
 /** The certificate and token that `serve` generates. */
 
 import { randomBytes, X509Certificate } from "node:crypto";
-import { mkdir, readFile } from "node:fs/promises";
+import type { Stats } from "node:fs";
+import { mkdir, open, rm, writeFile } from "node:fs/promises";
 import { userInfo } from "node:os";
 import { dirname, join } from "node:path";
 import { BackendError } from "@engenho/sdk";
-import { replaceFile } from "@engenho/sdk/files";
 import type { Terminal } from "../command.ts";
 import { visible } from "../terminal/visible.ts";
 import { selfSignedCertificate } from "./self-signed-certificate.ts";
@@ -39,10 +39,11 @@ export async function keptCredentials(
     const kept = await readUsable(path);
     if (kept !== undefined) return kept;
     await mkdir(dirname(path), { recursive: true, mode: 0o700 });
-    await replaceFile(path, Buffer.from(JSON.stringify(created)), { mode: 0o600 });
+    await rm(path, { force: true });
+    await writeFile(path, JSON.stringify(created), { flag: "wx", mode: 0o600 });
   } catch (error) {
     const problem = `the token will change at the next start, because it cannot be saved (${BackendError.from(error).reason})`;
-    terminal.log(visible(`warning: ${problem}: set XDG_STATE_HOME to a writable directory`));
+    terminal.log(visible(`warning: ${problem}: set XDG_STATE_HOME to a directory of your own`));
   }
   return created;
 }
@@ -52,13 +53,23 @@ function stateDirectory(environment: NodeJS.ProcessEnv): string {
   return environment["XDG_STATE_HOME"] || join(userInfo().homedir, ".local", "state");
 }
 
-/** Resolves to undefined if the file is missing or damaged, or its certificate expires soon. */
+/**
+ * Resolves to undefined if the file is missing, damaged or not private, or if its certificate
+ * expires soon.
+ */
 async function readUsable(path: string): Promise<GeneratedCredentials | undefined> {
   try {
-    const { tls, token } = JSON.parse(await readFile(path, "utf8")) as GeneratedCredentials;
+    await using file = await open(path);
+    if (!isPrivate(await file.stat())) return undefined;
+    const { tls, token } = JSON.parse(await file.readFile("utf8")) as GeneratedCredentials;
     const validMs = new X509Certificate(tls.cert).validToDate.getTime() - Date.now();
     return validMs > minValidMs && token.length > 0 ? { tls, token } : undefined;
   } catch {
     return undefined;
   }
+}
+
+/** Another user would know the token. Node shows neither owners nor access rights on Windows. */
+function isPrivate({ uid, mode }: Stats): boolean {
+  return process.platform === "win32" || (uid === process.geteuid?.() && (mode & 0o077) === 0);
 }
