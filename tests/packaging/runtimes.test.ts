@@ -8,8 +8,9 @@ import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import type { Report } from "@engenho/conformance";
 import { mutants, soundSubjects } from "@engenho/conformance/mutants";
-import { bun, deno, runtimeVariables, serverForTests } from "@engenho/testbed";
+import { bun, deno, freePorts, runtimeVariables, serverForTests } from "@engenho/testbed";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import { asUser, isRoot, startServer, statusFor } from "../../packages/cli/test/other-users.ts";
 import { type CommandResult, runCommand } from "../run-command.ts";
 import { installTarballs } from "./install-tarballs.ts";
 import { newcomersEnvironment } from "./newcomers-environment.ts";
@@ -166,6 +167,16 @@ describe.for(runtimes)("$name", ({ name, program, run, start, plugin, peer, diff
       expect(read).toEqual({ code: 0, output: "greeting\n" });
     });
 
+    test.runIf(isRoot).for(["kubernetes", "etcd"])(
+      "serve refuses other users: %s",
+      async (protocol) => {
+        const flags = ["--protocol", protocol, "--port", "0"];
+        const { url } = await startServer([...serveOn(run), ...flags], environment);
+        expect(await statusFor([], `${url}/engenho/v1/snapshot`)).toBe(200);
+        expect(await statusFor(asUser(65_534), `${url}/engenho/v1/snapshot`)).toBe(403);
+      },
+    );
+
     test("runSuite finds each kind of leak and stray error, and no false ones", async () => {
       const { code, output } = await shell(`${run} habits.ts`);
       expect(code, output).toBe(0);
@@ -227,3 +238,25 @@ describe.for(runtimes)("$name", ({ name, program, run, start, plugin, peer, diff
     });
   });
 });
+
+test.runIf(await serverForTests(deno))(
+  "serve requires a token if Deno allows only its port",
+  async () => {
+    const [port] = await freePorts(1);
+    const command = serveOn(`deno run --allow-net=127.0.0.1:${port} -E -R -W -S`);
+    const variables = { ...environment, XDG_STATE_HOME: project };
+    const { url } = await startServer([...command, "--port", `${port}`], variables);
+    expect(await statusFor([], `${url}/engenho/v1/snapshot`)).toBe(401);
+  },
+);
+
+function serveOn(runtime: string): readonly string[] {
+  const inProject = ["env", "--chdir", project];
+  return [
+    ...inProject,
+    ...runtime.split(" "),
+    "node_modules/@engenho/cli/dist/bin.js",
+    "serve",
+    "memory:",
+  ];
+}

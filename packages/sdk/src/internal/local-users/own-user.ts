@@ -5,7 +5,7 @@ import { readFile } from "node:fs/promises";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 import process from "node:process";
 import { listenError } from "../listen-error.ts";
-import { ownerOf } from "./socket-tables.ts";
+import { canOpenTables, ownerOf } from "./socket-tables.ts";
 
 const rootUid = 0;
 
@@ -45,8 +45,9 @@ export function ownUserRefusal(): string {
  * @throws BackendError If no port of `host` can be opened.
  */
 export async function canReadOwners(host: string, port: number): Promise<boolean> {
-  if (process.platform !== "linux") return false;
   if (hasSeenOwner) return true;
+  // A runtime that forbids the tables may also forbid the port of the trial.
+  if (process.platform !== "linux" || !(await canOpenTables())) return false;
   const server = createServer((socket) => socket.on("error", ignore).unref());
   await once(server.listen(0, host), "listening").catch((error: NodeJS.ErrnoException) => {
     throw listenError(error, port, host);

@@ -1,6 +1,6 @@
 /** Finds the user behind a TCP connection in Linux's tables of sockets. */
 
-import { readFile } from "node:fs/promises";
+import { open, readFile } from "node:fs/promises";
 import { isIPv4 } from "node:net";
 import { endianness } from "node:os";
 import { SharedCall } from "../../backend/async/shared-call.ts";
@@ -55,9 +55,23 @@ export async function ownerOf(client: Endpoint, server: Endpoint): Promise<numbe
   return undefined;
 }
 
+/** Resolves to whether the tables exist, and the runtime's permissions allow reading them. */
+export async function canOpenTables(): Promise<boolean> {
+  try {
+    await (await open(pathOf("tcp"))).close();
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** Unlike /proc/net, this path also exists under systemd's ProcSubset=pid. */
+function pathOf(family: Family): string {
+  return `/proc/self/net/${family}`;
+}
+
 async function readTable(family: Family): Promise<Table> {
-  // Unlike /proc/net, this path also exists under systemd's ProcSubset=pid.
-  const text = await readFile(`/proc/self/net/${family}`, "latin1").catch((error: unknown) => {
+  const text = await readFile(pathOf(family), "latin1").catch((error: unknown) => {
     // The kernel has no IPv6.
     if (family === "tcp6" && errnoOf(error) === "ENOENT") return "";
     throw error;
