@@ -2,6 +2,8 @@
 
 import { execFileSync } from "node:child_process";
 import { randomUUID } from "node:crypto";
+import { once } from "node:events";
+import { connect } from "node:net";
 import { createEtcdFace } from "@engenho/etcd-face";
 import { createKubeFace } from "@engenho/kube-face";
 import { createInMemoryBackend } from "@engenho/sdk";
@@ -169,6 +171,32 @@ describe.runIf(isRoot)("both faces", () => {
       const { url } = await startServer(command);
       expect(await statusFor(stranger, url + snapshot)).toBe(200);
     }
+  });
+});
+
+describe("a client that has finished sending", () => {
+  /** Resolves once the server has closed the connection. */
+  async function responseTo(url: string, path: string): Promise<string> {
+    const socket = connect(Number(new URL(url).port), "127.0.0.1");
+    socket.end(`GET ${path} HTTP/1.1\r\nHost: localhost\r\n\r\n`);
+    return Buffer.concat(await socket.toArray()).toString();
+  }
+
+  test.for([createKubeFace, createEtcdFace])("gets its response from %o", async (create) => {
+    await using store = await createInMemoryBackend();
+    await using face = await create(store);
+    for (const path of [snapshot, "/readyz"])
+      expect(await responseTo(face.url, path), path).toMatch(/^HTTP\/1.1 200/);
+  });
+
+  test("has its watch ended, at its start or later", async () => {
+    await using store = await createInMemoryBackend();
+    await using face = await createKubeFace(store);
+    expect(await responseTo(face.url, `${secrets}?watch=true`)).toMatch(/^HTTP\/1.1 200/);
+    const socket = connect(Number(new URL(face.url).port), "127.0.0.1");
+    socket.write(`GET ${secrets}?watch=true HTTP/1.1\r\nHost: localhost\r\n\r\n`);
+    await once(socket, "data");
+    await once(socket.end(), "end");
   });
 });
 

@@ -3,7 +3,7 @@
 import type { IncomingMessage, Server, ServerResponse } from "node:http";
 import type { AddressInfo, Socket } from "node:net";
 import type { StoreBackend } from "@engenho/sdk";
-import { listenError } from "@engenho/sdk/internal";
+import { allowHalfOpen, listenError } from "@engenho/sdk/internal";
 import { openApi } from "./create-kube-api.ts";
 import { accessOf, authenticate } from "./http/authenticate.ts";
 import { refuseWebPages } from "./http/refuse-web-pages.ts";
@@ -74,6 +74,7 @@ export async function createKubeFace(
     tls === undefined
       ? process.getBuiltinModule("node:http").createServer(settings, listener)
       : process.getBuiltinModule("node:https").createServer({ ...tls, ...settings }, listener);
+  allowHalfOpen(server);
   server.on("upgrade", (request, socket, head) => {
     // Node no longer handles the errors of this socket.
     socket.on("error", () => socket.destroy());

@@ -3,6 +3,7 @@
 import type { Server } from "node:http";
 import type { IncomingHttpHeaders, ServerHttp2Stream } from "node:http2";
 import type { BackendError } from "@engenho/sdk";
+import { allowHalfOpen } from "@engenho/sdk/internal";
 
 /** A plain HTTP response. */
 export interface Page {
@@ -32,13 +33,15 @@ export function errorPage(status: number, { code, reason }: BackendError): Page 
 /** A server that does not listen, and is given its connections. */
 export function http1PageServer(onPage: PageHandler): Server {
   // An import of node:http would also load Node's WebSocket client, which takes 10 MB.
-  return process.getBuiltinModule("node:http").createServer((request, response) => {
+  const server = process.getBuiltinModule("node:http").createServer((request, response) => {
     onPage(pageRequest(request.url, request.headers.host))
       .then(({ code, contentType, body }) =>
         response.writeHead(code, { "content-type": contentType, connection: "close" }).end(body),
       )
       .catch(() => response.destroy());
   });
+  // The listener accepts sockets that close at the client's end, which HTTP/2 needs.
+  return allowHalfOpen(server).on("connection", (socket) => (socket.allowHalfOpen = true));
 }
 
 export function sendHttp2Page(

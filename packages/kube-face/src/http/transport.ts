@@ -4,6 +4,7 @@
  */
 
 import type { IncomingMessage, ServerResponse } from "node:http";
+import type { Socket } from "node:net";
 import { PassThrough, Readable, type Writable } from "node:stream";
 import { text as readText } from "node:stream/consumers";
 import { maxRequestBytes } from "../values/limits.ts";
@@ -52,6 +53,15 @@ export function sendHttp(
   }
   response.flushHeaders();
   body(response);
+  endWithClient(request.socket, response);
+}
+
+/** A client that has gone looks like one that has only finished sending, and a watch never ends. */
+function endWithClient(socket: Socket, response: ServerResponse): void {
+  const end = (): void => void socket.end();
+  if (socket.readableEnded) end();
+  socket.once("end", end);
+  response.once("close", () => socket.off("end", end));
 }
 
 /**
