@@ -20,9 +20,7 @@ export const defaultTimeoutMs = 10_000;
 /** Nomad's default `job_max_source_size`. Servers drop larger sources. */
 const maxBodyBytes = 1_000_000;
 
-const withoutTokens: StoredFormOption = {
-  [storedForm]: (envelope) => blankTokens(envelope).envelope,
-};
+const withoutTokens: StoredFormOption = { [storedForm]: blankTokens };
 
 /**
  * Opens a store whose resources are ordinary jobs, which Nomad runs.

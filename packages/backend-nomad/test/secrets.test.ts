@@ -7,8 +7,8 @@ import { plugin } from "../src/index.ts";
 import type { Job } from "../src/jobs/job.ts";
 import { startProxy } from "./proxy.ts";
 import {
+  asHcl,
   decode,
-  failureOf,
   jobFile,
   jsonJob,
   type Sandbox,
@@ -95,8 +95,6 @@ describe.skipIf(server === undefined)("a Vault or Consul token in a job file", (
 
   test.for([
     ["hcl", hclWith(`vault_token = "${secret}" # é\nconsul_token = "${secret}"`, "\uFEFF# é")],
-    ["hcl", hclWith("vault_token = var.t", `variable "t" { default = "${secret}" }`)],
-    ["hcl", hclWith('vault_token = "${local.t}"', `locals { t = "${secret}" }`)],
     ["json", Buffer.from(decode(jsonJob({ ID: "web", VaultToken: secret })).slice(7, -1))],
   ] as const)("in %s is blanked in place (%#)", async ([format, file]) => {
     const box = await sandbox();
@@ -121,15 +119,53 @@ describe.skipIf(server === undefined)("a Vault or Consul token in a job file", (
     expect(await shown(store, "web")).toEqual({ format: "json", text });
   });
 
-  test.for([
-    hclWith(`vault_token = lower("${secret}")`),
-    hclWith("vault_token = var.t\nmeta { t = var.t }", `variable "t" { default = "${secret}" }`),
-  ])("that cannot be blanked is refused (%#)", async (file) => {
-    const { store, sent } = await openWriter(await sandbox());
-    const error = await failureOf(store.apply("hcl", file));
-    expect(error).toMatchObject({ code: "invalid_manifest", field: "job.vault_token" });
-    expect(error.message).not.toContain(secret);
-    expect(sent).toEqual([]);
+  const variable = (value: string): string => `variable "t" { default = "${value}" }`;
+  const validation = `validation {
+    condition = strlen(var.t) > 3
+    error_message = "The token is too short."
+  }`;
+  const typed = (type: string, value: string, rest = ""): string =>
+    `variable "t" {\n  type = ${type}\n  default = ${value}\n  ${rest}\n}`;
+
+  test.for<[expression: string, definitions: string, stored: string]>([
+    [`trimspace(\n" ${secret} "\n)`, "", ""],
+    [`<<-END\n  ${secret}\n  END`, "", ""],
+    ["var.t", `# Set var.t.\n${variable(secret)}`, `# Set var.t.\n${variable("")}`],
+    ['var["t"]', `variables { t = "${secret}" }`, 'variables { t = "" }'],
+    ["var.t", typed("string", `"${secret}"`, validation), typed("string", '""')],
+    ["var.t.a", typed("map(string)", `{ a = "${secret}" }`), typed("string", '""')],
+    [
+      '"${local.a}"',
+      `${variable(secret)}\nlocals {\na = lower(var.t) # é\nb = split("t", local.a)[1]\nc = "var.t"\n}`,
+      `${variable("")}\nlocals {\na = "" # é\nb = ""\nc = "var.t"\n}`,
+    ],
+  ])("from %j is blanked, also in a snapshot of 0.11.0 (%#)", async ([expression, ...rest]) => {
+    const box = await sandbox();
+    const { store, sent } = await openWriter(box);
+    const ref = box.ref("web");
+    const file = hclWith(`vault_token = ${expression}`, rest[0]);
+    const envelope = encodeEnvelope({ ref, format: "hcl", payload: file });
+    await store.restore(encodeSnapshot([{ ref, envelope }]));
+    expect(sent).toMatchObject([{ VaultToken: expect.stringContaining(secret) }]);
+    await expectHidden(box);
+    expect(await shown(store, "web")).toEqual(asHcl(hclWith('vault_token = ""', rest[1])));
+    expect(await store.apply("hcl", file)).toMatchObject({ operation: "unchanged" });
+
+    const snapshot = await store.snapshot();
+    await store.delete(ref);
+    await store.restore(snapshot);
+    expect(await store.snapshot()).toEqual(snapshot);
+  });
+
+  test("keeps a definition that the rest of the job needs, and warns", async () => {
+    const { store } = await openWriter(await sandbox());
+    const definitions = `${variable(secret)}\nlocals { t = "\${var.t}" }`;
+    const file = (token: string): Buffer =>
+      hclWith(`vault_token = ${token}\nmeta { t = local.t }`, definitions);
+    const { warnings } = await store.apply("hcl", file("var.t"));
+    expect(warnings).toEqual([expect.stringContaining("VaultToken")]);
+    expect(warnings?.join()).not.toContain(secret);
+    expect(await shown(store, "web")).toEqual(asHcl(file('""')));
   });
 
   test("that 0.11.0 stored stays until the job's next change", async () => {

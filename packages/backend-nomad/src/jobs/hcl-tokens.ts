@@ -1,46 +1,36 @@
 /** Finds the Vault and Consul tokens of a job in HCL. */
 
-import { HclText, walkHcl } from "@engenho/sdk/internal";
-import type { TokenLiteral } from "./token-literal.ts";
-
-/** `var.name` or `local.name`, also as `"${var.name}"`. */
-const reference = /^(?:"\$\{\s*)?((?:var|local)\.[\w-]+)/;
+import { outlineOf } from "./hcl-outline.ts";
+import type { TextEdit } from "./text-edit.ts";
 
 /**
- * A token is a string in the job's block, or in the variable or local that the block names for it.
- * That one counts only if nothing else uses it, because emptying it would then change the job.
+ * The edits that blank each token's whole expression, and the variables and locals behind it. Those
+ * that the rest of the job needs stay, because the stored file must give the same job.
  *
  * @throws BackendError `invalid_manifest` for invalid HCL.
  */
-export function hclTokens(payload: Uint8Array): readonly TokenLiteral[] {
-  const text = new HclText(payload);
-  const tokens: TokenLiteral[] = [];
-  const references: string[] = [];
-  const definitions = new Map<string, TokenLiteral>();
-  let outer = { type: "", label: "" };
-  walkHcl(text, {
-    block(type, [label = ""], depth) {
-      if (depth === 0) outer = { type, label };
-    },
-    argument(name, depth, at, read) {
-      if (depth !== 1) return;
-      const isToken = outer.type === "job" && (name === "vault_token" || name === "consul_token");
-      const defined = definedBy(outer.type, outer.label, name);
-      const value = read();
-      if (typeof value !== "string") {
-        if (isToken) references.push(reference.exec(text.source.slice(at))?.[1] ?? "");
-      } else if (isToken) tokens.push({ at, value });
-      else if (defined !== undefined) definitions.set(defined, { at, value });
-    },
-  });
-  const uses: readonly string[] = text.source.match(/\b(?:var|local)\.[\w-]+/g) ?? [];
-  const unshared = references.filter((name) => uses.indexOf(name) === uses.lastIndexOf(name));
-  return [...tokens, ...unshared.flatMap((name) => definitions.get(name) ?? [])];
+export function hclTokens(payload: Uint8Array): readonly TextEdit[] {
+  const { tokens, definitions, rest } = outlineOf(payload);
+  const usedBy = (name: string): readonly string[] => definitions.get(name)?.uses ?? [];
+  const needed = reachable(rest.uses, usedBy);
+  const onlyForTokens = [...reachable(tokens.uses, usedBy)].filter((name) => !needed.has(name));
+  // A local that the job never uses is still evaluated, and may fail on an empty string.
+  const links = [...definitions].flatMap(([user, { uses }]) =>
+    uses.map((used) => ({ user, used })),
+  );
+  const linksTo = Map.groupBy(links, ({ used }) => used);
+  const usersOf = (name: string): readonly string[] =>
+    linksTo.get(name)?.map(({ user }) => user) ?? [];
+  const blanked = [...reachable(onlyForTokens, usersOf)];
+  return [...tokens.blanking, ...blanked.flatMap((name) => definitions.get(name)?.blanking ?? [])];
 }
 
-/** The name by which expressions refer to an argument of a top-level block, if they can. */
-function definedBy(type: string, label: string, argument: string): string | undefined {
-  if (type === "variable" && argument === "default") return `var.${label}`;
-  if (type === "variables") return `var.${argument}`;
-  return type === "locals" ? `local.${argument}` : undefined;
+function reachable(
+  first: Iterable<string>,
+  next: (name: string) => readonly string[],
+): ReadonlySet<string> {
+  const names = new Set(first);
+  // The loop also visits the names that it adds.
+  for (const name of names) for (const other of next(name)) names.add(other);
+  return names;
 }

@@ -1,19 +1,20 @@
 /** Finds the Vault and Consul tokens of a job in Nomad's JSON. */
 
-import { stringLiteral, type TokenLiteral } from "./token-literal.ts";
+import type { TextEdit } from "./text-edit.ts";
 
-const stringsAndPunctuation = new RegExp(String.raw`${stringLiteral.source}|[{}[\]:,]`, "g");
+const stringsAndPunctuation = /"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\]:,]/g;
 
 /** Nomad ignores the case of a field's name. */
 const tokenField = /^(?:Vault|Consul)Token$/iu;
 
 /**
- * Only the job's own fields count, and not a key of the same name in `Meta` or `Env`.
+ * The edits that blank them. Only the job's own fields count, and not a key of the same name in
+ * `Meta` or `Env`.
  *
  * @throws SyntaxError For an invalid string.
  */
-export function jsonTokens(text: string): readonly TokenLiteral[] {
-  const tokens: TokenLiteral[] = [];
+export function jsonTokens(text: string): readonly TextEdit[] {
+  const tokens: TextEdit[] = [];
   /** The current key of each open object. An open list has an empty one. */
   const path: string[] = [];
   let previous = "";
@@ -22,7 +23,7 @@ export function jsonTokens(text: string): readonly TokenLiteral[] {
     else if (part === "}" || part === "]") path.pop();
     else if (part === ":") path[path.length - 1] = JSON.parse(previous) as string;
     else if (previous === ":" && part !== "," && isTokenPath(path))
-      tokens.push({ at, value: JSON.parse(part) as string });
+      tokens.push({ start: at, end: at + part.length, text: '""' });
     previous = part;
   }
   return tokens;

@@ -3,7 +3,7 @@
 import type { BackendError } from "../contract/index.ts";
 import { printable } from "../reference/index.ts";
 import { HclExpressions } from "./hcl-expression.ts";
-import { type Body, HclStack } from "./hcl-stack.ts";
+import { type Body, type Expression, HclStack } from "./hcl-stack.ts";
 import type { HclText } from "./hcl-text.ts";
 
 /** Receives blocks and arguments in source order. `depth` is the number of enclosing blocks. */
@@ -12,6 +12,12 @@ export interface HclVisitor {
   block(type: string, labels: readonly string[], depth: number, at: number): void;
   /** Called for each argument. `value` returns its value if that is a literal. */
   argument(name: string, depth: number, at: number, value: () => HclLiteral): void;
+  /** Called before each token of an argument's value, also inside a template sequence. */
+  token?(at: number): void;
+  /** Called with the offset after the last token of an argument's value. */
+  endArgument?(end: number): void;
+  /** Called with the offset after a block's closing brace. */
+  endBlock?(depth: number, end: number): void;
 }
 
 /** A string literal without templates, or null. Undefined for any other expression. */
@@ -52,8 +58,17 @@ class HclWalk {
       if (frame.kind === "body") this.#stepBody(frame);
       else if (frame.kind === "quoted") this.#expressions.stepQuoted(frame);
       else if (frame.kind === "heredoc") this.#expressions.stepHeredoc(frame);
-      else this.#expressions.stepExpression(frame);
+      else this.#stepExpression(frame);
     }
+  }
+
+  #stepExpression(expression: Expression): void {
+    const text = this.#text;
+    const previousEnd = text.at;
+    text.skipBlanks();
+    this.#visitor.token?.(text.at);
+    this.#expressions.stepExpression(expression);
+    if (this.#stack.top?.kind === "body") this.#visitor.endArgument?.(previousEnd);
   }
 
   #stepBody(body: Body): void {
@@ -78,6 +93,7 @@ class HclWalk {
     this.#stack.close();
     this.#blocks--;
     text.at++;
+    this.#visitor.endBlock?.(this.#blocks, text.at);
     text.skipBlanks();
     if (!text.isAtLineEnd) throw text.error("expected a line break after the block");
   }
