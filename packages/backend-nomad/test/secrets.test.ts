@@ -240,4 +240,25 @@ describe.skipIf(server === undefined)("an envelope that the source does not give
     else await store.apply("native", encodeEnvelope({ ref, payload: jobFile("web") }));
     expect(await read(box, token, "jobs?meta=true")).not.toContain("engenho_envelope");
   });
+
+  test.for([
+    ["apply", payload],
+    ["restore", hclWith(`vault_token = "${secret}"`)],
+  ] as const)("stays in meta if the same %s brings back a lost source", async ([step, file]) => {
+    const box = await sandbox();
+    const ref = box.ref("web");
+    const envelope = encodeEnvelope({ ref, payload: file });
+    // Another zlib may compress differently.
+    const compressed = deflateSync(envelope, { level: 1 }).toString("base64");
+    const Meta = { engenho_store: "engenho", engenho_envelope: compressed };
+    await box.register({ ...(await box.parse(file)), Meta });
+    const { store } = await openWriter(box);
+    if (step === "apply") await store.apply("native", envelope);
+    else await store.restore(encodeSnapshot([{ ref, envelope }]));
+    const job = await box.job("web");
+    expect(job.Version).toBe(1);
+    expect(job.Meta).toEqual(Meta);
+    const again = await (await openWriter(box)).store.apply("native", envelope);
+    expect(again).toMatchObject({ operation: "unchanged" });
+  });
 });

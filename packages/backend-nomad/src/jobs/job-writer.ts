@@ -26,6 +26,7 @@ import {
 } from "./job.ts";
 import { hasStoreName, isOwn, markOf, metaKeys, withMark, withMeta } from "./marks.ts";
 import { withCurrentCounts } from "./preserve-counts.ts";
+import { unchangedLegacyEnvelope } from "./sealed-envelope.ts";
 
 /** How a store writes. */
 export interface JobWriterOptions extends StoreScope {
@@ -154,7 +155,7 @@ export class JobWriter {
     const mark = { change, version, hasOtherCounts, envelope: draft.envelope };
     const next = withMeta(withMark({ ...job, Stop: false }, mark), {
       [metaKeys.store]: store,
-      [metaKeys.legacyEnvelope]: undefined,
+      [metaKeys.legacyEnvelope]: live && unchangedLegacyEnvelope(live, draft.given),
       [metaKeys.legacyChange]: live?.Meta?.[metaKeys.legacyChange],
       [metaKeys.finished]: undefined,
     });

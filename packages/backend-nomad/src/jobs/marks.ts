@@ -9,7 +9,7 @@ export const metaKeys = {
   store: "engenho_store",
   /**
    * Written by earlier releases: the compressed envelope. It shows the file to a token that may
-   * only list jobs, so the job's next version drops it.
+   * only list jobs, so a change of the file drops it, as does a delete.
    */
   legacyEnvelope: "engenho_envelope",
   /**

@@ -37,8 +37,28 @@ export function storedEnvelope(job: Job, source: Uint8Array): Uint8Array | undef
   const compressed =
     sealed === undefined ? legacy && Buffer.from(legacy, "base64") : unseal(sealed, source);
   if (!compressed) return undefined;
-  const envelope = new Uint8Array(inflateSync(compressed, { maxOutputLength: maxEnvelopeBytes }));
+  const envelope = inflate(compressed);
   return Buffer.compare(decodeEnvelope(envelope).payload, source) === 0 ? envelope : undefined;
+}
+
+/**
+ * Returns what an earlier release has put into the job's `meta`, if that is this envelope. The next
+ * version must keep it, or an unchanged file would restart the tasks after Nomad lost its source.
+ */
+export function unchangedLegacyEnvelope(job: Job, envelope: Uint8Array): string | undefined {
+  const legacy = job.Meta?.[metaKeys.legacyEnvelope];
+  if (legacy === undefined) return undefined;
+  try {
+    const held = inflate(Buffer.from(legacy, "base64"));
+    return Buffer.compare(held, envelope) === 0 ? legacy : undefined;
+  } catch {
+    // An apply repairs a damaged one.
+    return undefined;
+  }
+}
+
+function inflate(compressed: Uint8Array): Uint8Array {
+  return new Uint8Array(inflateSync(compressed, { maxOutputLength: maxEnvelopeBytes }));
 }
 
 /** Returns undefined if the envelope was sealed with another source. */
