@@ -187,6 +187,16 @@ describe.skipIf(server === undefined)("a Vault or Consul token in a job file", (
     expect(sent).toMatchObject([{ Stop: true }, { VaultToken: secret }]);
     await expectHidden(box);
   });
+
+  test("that 0.11.0 stored is removed by an apply with an empty one", async () => {
+    const box = await sandbox();
+    const file = hclWith(`vault_token = "${secret}"`);
+    await box.register({ ...(await box.parse(file)), Meta: { engenho_store: "engenho" } }, file);
+    const { Meta, TaskGroups } = await box.job("web");
+    await (await openWriter(box)).store.apply("hcl", hclWith('vault_token = ""'));
+    await expectHidden(box);
+    expect(await box.job("web")).toMatchObject({ Version: 1, Meta, TaskGroups });
+  });
 });
 
 describe.skipIf(server === undefined)("an envelope that the source does not give", () => {
