@@ -11,6 +11,9 @@ import {
   type TcpEndpoint,
 } from "@engenho/sdk";
 
+/** From the weakest to the strongest. */
+const sslmodes = ["disable", "allow", "prefer", "require", "verify-ca", "verify-full"] as const;
+
 /** The supported settings of libpq, with the variable that supplies each one's default. */
 const libpqSettings = {
   host: { ...parameter.text, variable: "PGHOST" },
@@ -27,7 +30,7 @@ const libpqSettings = {
     variable: "PGTARGETSESSIONATTRS",
   },
   sslmode: {
-    ...parameter.oneOf("disable", "allow", "prefer", "require", "verify-ca", "verify-full"),
+    ...parameter.oneOf(...sslmodes),
     variable: "PGSSLMODE",
   },
   sslrootcert: { ...parameter.text, variable: "PGSSLROOTCERT" },
@@ -111,9 +114,13 @@ export function readAddress(address: string, { base, environment }: AddressConte
   }
   const hosts = pairHosts(all.host ?? "", all.port ?? "");
   // The variables may be set for another server, which says nothing about this one.
-  const forThisServer = !("host" in given) || isNamedByVariables(hosts, environment) ? all : given;
+  const isNamed = !("host" in given) || isNamedByVariables(hosts, environment);
+  const implied = defaultSslmode(isNamed ? all : given);
   const usesSystemRoots = all.sslrootcert === "system";
-  const sslmode = all.sslmode ?? (usesSystemRoots ? "verify-full" : defaultSslmode(forThisServer));
+  const asked = all.sslmode ?? (usesSystemRoots ? "verify-full" : implied);
+  // Another server's `PGSSLMODE` must not weaken the TLS settings of the address.
+  const isForOther = !isNamed && Boolean(environment["PGHOST"]) && !("sslmode" in given);
+  const sslmode = isForOther && implied !== "prefer" ? strongerOf(asked, implied) : asked;
   if (usesSystemRoots && sslmode !== "verify-full")
     throw invalidAddress(
       "sslrootcert=system trusts every public authority: use sslmode=verify-full",
@@ -156,11 +163,16 @@ export function readAddress(address: string, { base, environment }: AddressConte
 
 /** libpq's default is always `prefer`, which falls back to plain text whatever else is set. */
 function defaultSslmode(settings: Readonly<Record<string, unknown>>): Settings["sslmode"] {
+  if (settings["sslrootcert"] === "system") return "verify-full";
   if ("sslrootcert" in settings) return "verify-ca";
   const needsTls =
     ["sslcrl", "sslcert", "sslkey", "sslpassword"].some((name) => name in settings) ||
     settings["channel_binding"] === "require";
   return needsTls ? "require" : "prefer";
+}
+
+function strongerOf(one: Settings["sslmode"], other: Settings["sslmode"]): Settings["sslmode"] {
+  return sslmodes.indexOf(one) > sslmodes.indexOf(other) ? one : other;
 }
 
 /** Whether `PGHOST` and `PGPORT` name one of the hosts. */
