@@ -198,6 +198,7 @@ const namesByFolder: Readonly<Record<string, readonly string[]>> = {
     "mix/two-processes",
     "mix/workloads",
     "must-exist",
+    "nomad-tokens",
     "named-objects",
     "operation",
     "other-kinds",

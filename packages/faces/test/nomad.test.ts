@@ -73,6 +73,21 @@ describe.skipIf(server === undefined)("a mix with Nomad", () => {
     expect(counts()).toEqual([1, 0]);
   });
 
+  test.for([
+    ["Nomad", [1, 0]],
+    ["the directory", [0, 1]],
+  ] as const)("a job with a token in both parts moves to %s", async ([target, expected]) => {
+    const file = Buffer.from(
+      job.toString().replace(/^job .*$/m, '$&\nnamespace = "default"\nvault_token = "hunter2"'),
+    );
+    for (const part of [jobs, rest]) await part.apply("hcl", file);
+    const routes = [{ kinds: ["Job"], backend: jobs }];
+    const options =
+      target === "Nomad" ? { routes, otherwise: rest } : { otherwise: rest, retired: [jobs] };
+    await using _ = await mix({ routes: [], ...options, misplaced: "move" });
+    expect(counts()).toEqual(expected);
+  });
+
   test("the directory goes on without Nomad", async () => {
     await nomad?.stop();
     await store.apply("yaml", manifest("ConfigMap", "settings", "shop"));

@@ -1,10 +1,10 @@
 /** `engenho diff`: compares two stores or snapshots. */
 
 import { withoutRecord } from "@engenho/faces/internal";
-import { decodeSnapshot, type SnapshotEntry } from "@engenho/sdk";
+import { decodeSnapshot } from "@engenho/sdk";
 import { isClusterFile } from "../cluster-file/read-cluster-file.ts";
 import { type Command, exactly, Findings, type Terminal } from "../command.ts";
-import { type Difference, differences, summaryOf } from "../stores/differences.ts";
+import { type Content, type Difference, differences, summaryOf } from "../stores/differences.ts";
 import { isFile } from "../files/find-files.ts";
 import { openReader } from "../stores/open-reader.ts";
 import { warnOfDrift } from "../stores/open-store.ts";
@@ -31,7 +31,7 @@ export const diff: Command = {
     const [from = "", to = ""] = exactly(values, "FROM", "TO");
     const first = await sideOf(from, terminal);
     const second = await sideOf(to, terminal);
-    const found = differences(first.entries, second.entries, { exact: options["exact"] === true });
+    const found = differences(first, second, { exact: options["exact"] === true });
     for (const one of found) terminal.print(visible(`${signs[one.type]} ${summaryOf(one)}`));
     if (found.length > 0)
       throw new Findings(
@@ -43,8 +43,7 @@ export const diff: Command = {
   },
 };
 
-interface Side {
-  readonly entries: readonly SnapshotEntry[];
+interface Side extends Content {
   readonly isDamaged: boolean;
 }
 
@@ -61,5 +60,5 @@ async function sideOf(address: string, terminal: Terminal): Promise<Side> {
   const bytes = await withProgress(terminal, `reading ${address}`, () =>
     snapshotOf(store, address),
   );
-  return { entries: decodeSnapshot(bytes), isDamaged: false };
+  return { store, entries: decodeSnapshot(bytes), isDamaged: false };
 }

@@ -21,7 +21,8 @@ export async function previewRestore(
 ): Promise<void> {
   const { current, wanted, kept, carriedOver } = await planRestore(store, source);
   const keptKeys = new Set(kept.map(({ ref }) => referenceKey(ref)));
-  const changes = differences(current.entries, wanted, { exact: current.isExact }).filter(
+  const stored = { store, entries: current.entries };
+  const changes = differences(stored, { entries: wanted }, { exact: current.isExact }).filter(
     ({ ref }) => !keptKeys.has(referenceKey(ref)),
   );
   for (const change of changes)

@@ -12,7 +12,12 @@ import {
   type ResourceRef,
   type SnapshotEntry,
 } from "@engenho/sdk";
-import { mixRecordKind, isEtcdRecordKind } from "@engenho/sdk/internal";
+import {
+  areCopies,
+  type HeldEnvelope,
+  mixRecordKind,
+  isEtcdRecordKind,
+} from "@engenho/sdk/internal";
 
 export interface Difference {
   /** `removed` is only in the first snapshot, and `added` only in the second. */
@@ -20,6 +25,11 @@ export interface Difference {
   readonly ref: ResourceRef;
   /** The paths of the changed fields. Empty if only formatting or comments differ. */
   readonly fields: readonly string[];
+}
+
+/** One side of a comparison. */
+export interface Content extends Pick<HeldEnvelope, "store"> {
+  readonly entries: readonly SnapshotEntry[];
 }
 
 /** Fields that differ between two stores even if the same file was applied to both. */
@@ -35,22 +45,24 @@ const maxFieldsShown = 8;
 
 /**
  * Returns the differences in snapshot order. Generated fields, formatting and the etcd face's
- * records count only with `exact`.
+ * records count only with `exact`. What a store leaves out, as Nomad does tokens, never counts.
  */
 export function differences(
-  from: readonly SnapshotEntry[],
-  to: readonly SnapshotEntry[],
+  from: Content,
+  to: Content,
   { exact }: { readonly exact: boolean },
 ): readonly Difference[] {
-  const unmatched = new Map(from.map((entry) => [referenceKey(entry.ref), entry]));
+  const unmatched = new Map(from.entries.map((entry) => [referenceKey(entry.ref), entry]));
   const found: Difference[] = [];
-  for (const { ref, envelope } of to) {
+  for (const { ref, envelope } of to.entries) {
     const key = referenceKey(ref);
     const before = unmatched.get(key)?.envelope;
     unmatched.delete(key);
     if (before === undefined) {
       found.push({ type: "added", ref, fields: [] });
-    } else if (Buffer.compare(before, envelope) !== 0) {
+    } else if (
+      !areCopies(ref, { store: from.store, envelope: before }, { store: to.store, envelope })
+    ) {
       const fields = [...changedFields(valueOf(before), valueOf(envelope), "")].filter(
         (field) => exact || !generatedFields.has(field.replace(/\[.*/, "")),
       );
