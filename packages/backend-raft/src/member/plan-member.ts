@@ -10,6 +10,7 @@ import { isSwitchedOn } from "@engenho/sdk/internal";
 import type { RaftMemberOptions } from "../raft-options.ts";
 import { type MemberRecord, readMember } from "./member-file.ts";
 import { checkNodeId, checkUrl, defaultClientUrl, type UrlPolicy } from "./member-urls.ts";
+import { withSchemeOfLog } from "./restored-scheme.ts";
 import { foundingPeers, hasFixedPeers, withScheme } from "./self-signed-peers.ts";
 
 /** The validated options of this node. */
@@ -59,6 +60,11 @@ export function dataDirectory(logDir: string): string {
  * @throws TypeError if a first start has no peers, or the options do not fit the stored URLs.
  */
 export async function planMember(logDir: string, settings: MemberSettings): Promise<MemberRecord> {
+  const record = await recordFor(logDir, settings);
+  return settings.policy.hasTls ? record : await withSchemeOfLog(dataDirectory(logDir), record);
+}
+
+async function recordFor(logDir: string, settings: MemberSettings): Promise<MemberRecord> {
   const { nodeId, peers, clientUrl, policy } = settings;
   const known = await readMember(logDir);
   if (known !== undefined && known.nodeId !== nodeId)

@@ -21,8 +21,11 @@ export function hasFixedPeers(flags: readonly string[]): boolean {
 
 /** Every founder must come to the same URLs, so this depends on nothing but the peers. */
 export function foundingPeers(peers: Peers): Peers {
-  const isLocal = Object.values(peers).every((url) => isLoopback(new URL(url).hostname));
-  return isLocal ? withScheme(peers, "https") : peers;
+  return areLocal(peers) ? withScheme(peers, "https") : peers;
+}
+
+export function areLocal(peers: Peers): boolean {
+  return Object.values(peers).every((url) => isLoopback(new URL(url).hostname));
 }
 
 export function withScheme(peers: Peers, scheme: "http" | "https"): Peers {
