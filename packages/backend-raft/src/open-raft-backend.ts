@@ -35,8 +35,9 @@ export function createRaftBackend(options: RaftBackendOptions): Promise<StoreBac
  *
  * @throws BackendError with verb `open`: `unavailable` if etcd is missing, keeps exiting or finds
  *   no quorum in time; `unsupported` if it is too old; `locked` if `logDir` is in use; `conflict`
- *   if `logDir` belongs to another node or was initialised with other peers; `corrupt` if its Raft
- *   log is missing; `permission_denied`; `invalid_reference` for an invalid prefix.
+ *   if `logDir` belongs to another node or was initialised with other peers, or a peer uses
+ *   another scheme; `corrupt` if its Raft log is missing; `permission_denied`; `invalid_reference`
+ *   for an invalid prefix.
  * @throws TypeError for invalid options, and for `http` on a non-loopback address without
  *   `insecure`.
  *

@@ -60,7 +60,7 @@ export async function openRaftMember(options: RaftMemberOptions): Promise<RaftMe
     const command = [etcd, ...(await etcdArguments(logDir, record, options))];
     member = new Member(record, command, log);
     member.start();
-    await awaitMember(member, record.peers, { ...options, startTimeoutMs });
+    await awaitMember(member, record, { ...options, startTimeoutMs });
     await writeMember(logDir, { ...record, joined: true });
     const { clientUrl } = record;
     const client = new EtcdClient({ ...options, endpoints: [clientUrl], timeoutMs });

@@ -6,7 +6,7 @@ import { etcd, serverForTests } from "@engenho/testbed";
 import { describe, expect, test } from "vitest";
 import type { RaftMemberOptions } from "../src/index.ts";
 import { dataDirectory } from "../src/member/plan-member.ts";
-import { makeDirectory, openMember, planNodes } from "./member-support.ts";
+import { makeDirectory, openMember, planNodes, refusalOf } from "./member-support.ts";
 import { configMap, contentOf } from "./support.ts";
 
 const server = await serverForTests(etcd);
@@ -53,5 +53,22 @@ describe.skipIf(server === undefined)("a cluster on loopback", () => {
       if (!keepsRecord) rmSync(join(logDir, "member.json"));
     }
     expect(await run(nodes, "new")).toEqual({ new: "1", saved: "1" });
+  });
+
+  test("of 0.11.0 tells a founder that starts late how to join", async () => {
+    const nodes = await planNodes(3);
+    const late = { ...(nodes.pop() as RaftMemberOptions), startTimeoutMs: 15_000 };
+    const [first] = await Promise.all(nodes.map((node) => openMember(withScheme(node, "http"))));
+    await first?.apply("json", configMap("early", "1"));
+    const flag = "--initial-cluster-state=existing";
+    const joining = { ...late, flags: [...(late.flags ?? []), flag] };
+    // The flag alone is not enough, once the first start has made a log.
+    for (const options of [late, joining]) {
+      const failure = await refusalOf(options);
+      expect(failure).toMatchObject({ code: "conflict", retryable: false });
+      expect(failure.message).toContain(flag);
+    }
+    rmSync(late.logDir, { recursive: true });
+    expect(await contentOf(await openMember(joining))).toEqual({ early: "1" });
   });
 });

@@ -4,7 +4,9 @@ import { BackendError } from "@engenho/sdk";
 import { EtcdClient, type EtcdClientOptions } from "../etcd/etcd-client.ts";
 import { etcdError, isUnreachable } from "../etcd/etcd-error.ts";
 import { memberListCall } from "../etcd/messages.ts";
+import type { MemberRecord } from "./member-file.ts";
 import type { Member } from "./member.ts";
+import { refusePlainPeers } from "./plain-peers.ts";
 import { unreachablePeers } from "./unreachable-peers.ts";
 
 /** Give up on a member that exits this many times in a row before it is ready. */
@@ -16,11 +18,11 @@ const CHECK_TIMEOUT_MS = 1_000;
  * Resolves when the member is part of a quorum.
  *
  * @throws BackendError `unavailable` if it is not ready in time, keeps exiting, or another etcd is
- *   using its address; `permission_denied`.
+ *   using its address; `conflict` if its peers use another scheme; `permission_denied`.
  */
 export async function awaitMember(
   member: Member,
-  peers: Readonly<Record<string, string>>,
+  record: MemberRecord,
   options: Pick<EtcdClientOptions, "tls" | "auth"> & { readonly startTimeoutMs: number },
 ): Promise<void> {
   const { clientUrl } = member.status;
@@ -38,7 +40,9 @@ export async function awaitMember(
         const failure = BackendError.from(etcdError(error));
         const mayPass =
           failure.retryable && member.consecutiveExits < MAX_EXITS && !member.hasFatalError;
-        if (!mayPass || performance.now() > deadline) throw await describe(failure, member, peers);
+        await refusePlainPeers(record);
+        if (!mayPass || performance.now() > deadline)
+          throw await describe(failure, member, record.peers);
       }
     }
   } finally {

@@ -62,6 +62,12 @@ export function bindable(url: string): string {
   return isAddress ? url : `${protocol}//0.0.0.0:${port}`;
 }
 
+/** The host and port for a socket. */
+export function endpointOf(url: string): { readonly host: string; readonly port: number } {
+  const { hostname, port } = new URL(url);
+  return { host: hostname.replaceAll(/[[\]]/g, ""), port: Number(port) };
+}
+
 export function isLoopback(hostname: string): boolean {
   return hostname === "localhost" || hostname === "[::1]" || /^127(\.\d+){3}$/.test(hostname);
 }

@@ -2,6 +2,7 @@
 
 import { once } from "node:events";
 import { connect } from "node:net";
+import { endpointOf } from "./member-urls.ts";
 
 /** The timeout of one connection attempt. */
 const TIMEOUT_MS = 1_000;
@@ -18,8 +19,7 @@ export async function unreachablePeers(
 }
 
 async function listens(url: string): Promise<boolean> {
-  const { hostname, port } = new URL(url);
-  const socket = connect({ host: hostname.replaceAll(/[[\]]/g, ""), port: Number(port) });
+  const socket = connect(endpointOf(url));
   try {
     await once(socket, "connect", { signal: AbortSignal.timeout(TIMEOUT_MS) });
     return true;
