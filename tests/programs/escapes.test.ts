@@ -16,7 +16,10 @@ if (problem !== undefined) {
 /** The user's own store, which the scratch stores of a plugin lie beside. */
 const address = "follows:/srv/project/shop";
 
-const prepare = `mkdir -p /srv/project/shop /srv/etc /var/tmp/work
+/** Its path has 32 characters, so an absolute name in it that is cut there leads to it. */
+const temporary = "/srv/temporary-files-of-the-user";
+
+const prepare = `mkdir -p ${temporary} /srv/project/shop /srv/etc /var/tmp/work
   for file in /srv/project/shop/data /srv/project/a /srv/etc/passwd /tmp/a /tmp/up /x; do
     echo mine >$file
   done`;
@@ -33,7 +36,11 @@ async function runHarmlessly(...args: readonly string[]) {
   await machine.run("sh", "-ec", prepare);
   const before = await machine.run("sh", "-c", listFiles);
   expect(before.output).toContain("/srv/project/shop/data 5");
-  const variables = ["XDG_CACHE_HOME=/var/tmp/cache", "NODE_DISABLE_COMPILE_CACHE=1"];
+  const variables = [
+    `TMPDIR=${temporary}`,
+    "XDG_CACHE_HOME=/var/tmp/cache",
+    "NODE_DISABLE_COMPILE_CACHE=1",
+  ];
   const node = [process.execPath, ...binFlags];
   const result = await machine.run("env", "-C/var/tmp/work", ...variables, ...node, ...args);
   expect((await machine.run("sh", "-c", listFiles)).output).toBe(before.output);
@@ -51,9 +58,14 @@ const cases: readonly (readonly [Case, failure: string])[] = [
   [{ verb: "validate", field: "name", reading: "backslash" }, "validate with a traversal with"],
   [{ verb: "restore", field: "name", reading: "backslash" }, "restore with a traversal with"],
   [{ verb: "restore", field: "kind", reading: "percent" }, "restore with a percent-encoded"],
-  [{ verb: "delete", field: "name", reading: "join", address }, "delete with a traversal out"],
-  [{ verb: "apply", field: "namespace", reading: "join", address }, "CORE-034: apply with a trav"],
-  [{ verb: "restore", field: "name", reading: "join", address }, "restore with a traversal out"],
+  [{ verb: "delete", field: "name", reading: "join", address }, "delete with a traversal inside"],
+  [{ verb: "apply", field: "name", reading: "join", address }, "CORE-034: apply with a trav"],
+  [{ verb: "restore", field: "name", reading: "join", address }, "restore with a traversal inside"],
+  [{ verb: "delete", field: "name", reading: "percent", address }, "delete with a percent-encoded"],
+  [{ verb: "delete", field: "name", reading: "cut", address }, "delete with a traversal inside"],
+  [{ verb: "delete", field: "kind", reading: "cut" }, "delete with a traversal out"],
+  [{ verb: "delete", field: "name", reading: "first" }, "delete with a traversal out"],
+  [{ verb: "delete", field: "name", reading: "last", address }, "delete with a traversal inside"],
 ];
 
 describe.skipIf(problem !== undefined)("in a disposable machine", { timeout: 300_000 }, () => {
@@ -63,14 +75,23 @@ describe.skipIf(problem !== undefined)("in a disposable machine", { timeout: 300
     expect(complaint).toBe("");
     const failures = (JSON.parse(output) as string[][]).map((lines) => lines[0]);
     expect(failures).toEqual(cases.map(([, failure]) => expect.stringContaining(failure)));
-    for (const failure of failures) expect(failure).toContain("changed files outside the store");
+    for (const failure of failures) expect(failure).toContain("never use a field of a reference");
+  });
+
+  test("a part of a name leads to nothing of the user's", async () => {
+    const mistakes: Case[] = [
+      { verb: "any", field: "any", reading: "first", address },
+      { verb: "any", field: "any", reading: "cutAbsolute", address },
+    ];
+    const script = join(fixtures, "run-mistakes.ts");
+    expect((await runHarmlessly(script, JSON.stringify(mistakes))).code).toBe(0);
   });
 
   const backend = ["--backend", `follows=${join(fixtures, "follows-names.ts")}`];
 
   test("no requirement leads a plugin to the files beside the user's store", async () => {
     const { code, output } = await runHarmlessly(conformanceBin, address, ...backend, "--quick");
-    expect(output).toContain("changed files outside the store");
+    expect(output).toContain("never use a field of a reference");
     expect(code).toBe(1);
   });
 

@@ -1,8 +1,14 @@
 /** The suite's names lead nowhere if a backend uses them as paths. No test here follows one. */
 
-import { existsSync, mkdtempDisposableSync, readdirSync, writeFileSync } from "node:fs";
+import {
+  existsSync,
+  mkdtempDisposableSync,
+  readdirSync,
+  realpathSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
-import { dirname, join, win32 } from "node:path";
+import { basename, join, sep, win32 } from "node:path";
 import { createInMemoryBackend, wrapBackend } from "@engenho/sdk";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { impossiblePath, staysInside } from "../src/checks/fixtures/stays-inside.ts";
@@ -10,10 +16,15 @@ import { invalidFields, weirdNames } from "../src/checks/fixtures/weird-names.ts
 import { requirements, type Subject } from "../src/index.ts";
 import { collidingReferences } from "../src/requirements/core/colliding-references.ts";
 import { runAll } from "./support/fake-backend.ts";
+import { runCommand } from "./support/run-command.ts";
 
 test.each(["..", "../a", "a/../..", "..\\a", "..%2Fa", "%2e%2e", "..%252F", "/a", "\\a", "%2Fa"])(
   "%s is no name to send",
   (text) => expect(staysInside(text)).toBe(false),
+);
+
+test.each(["...", "..a", "a/..", "a/../..b"])("a part of %s climbs", (text) =>
+  expect(staysInside(text)).toBe(false),
 );
 
 test.each(["~", "~/a", "$HOME", "F:", "c:a", " /a"])(
@@ -64,26 +75,48 @@ test.each([1, 2, 3])("generated names stay inside with seed %d", async (seed) =>
   expect(resolved.filter((path) => !/^(?:A:\\store|B:)/i.test(path))).toEqual([]);
 });
 
+const climbing = (fields: readonly string[]): string[] =>
+  fields.filter((field) => field.split(/[/\\]|%2F/).at(-1) === ".." || field.startsWith(".."));
+
 test.each([
-  ["has its files in its directory", true, {}, true],
-  ["has no files there", false, {}, false],
-  ["also keeps data elsewhere", true, { cleanup: async () => {} }, false],
-])('whether ".." is tried on a store that %s', async (_, hasFiles, hooks, isTried) => {
-  expect((await fieldsIn("CORE-035", hasFiles, hooks)).fields.includes("..")).toBe(isTried);
+  ["has its files in its directory", true],
+  ["is in memory", false],
+])('a store that %s gets ".." and "../a"', async (_, hasFiles) => {
+  const { fields } = await fieldsIn("CORE-035", hasFiles);
+  expect(fields).toEqual(expect.arrayContaining(["..", expect.stringMatching(/^\.\.\//)]));
 });
 
-test("the decoy goes with its store", async () => {
-  const { directories } = await fieldsIn("CORE-035", true);
-  const enclosure = dirname(directories.at(-1) ?? "");
-  expect(enclosure).toMatch(/conformance-\w{6}$/);
+test("no part of a name climbs out of a store that also keeps data elsewhere", async () => {
+  const { fields } = await fieldsIn("CORE-035", true, { cleanup: async () => {} });
+  expect(fields).toContain("a/../bystander");
+  expect(climbing(fields)).toEqual([]);
+});
+
+test("no part of a name climbs out of the enclosure, which goes with its store", async () => {
+  const { fields, directories } = await fieldsIn("CORE-035", true);
+  const directory = directories.at(-1) ?? "";
+  const enclosure = join(realpathSync(tmpdir()), basename(directory));
+  const cuts = climbing(fields).flatMap((field) =>
+    Array.from(field, (_, index) => field.slice(0, index + 1).replaceAll(/\\|%2F/g, "/")),
+  );
+  expect(cuts).toContain("../..");
+  expect(cuts.filter((cut) => !join(directory, cut, cut).startsWith(enclosure + sep))).toEqual([]);
   expect(existsSync(enclosure)).toBe(false);
 });
 
-test("a temporary directory that is too long for a name gives a note, and no failure", async () => {
+test("a correct store whose files are named after its resources passes", async () => {
+  using folder = mkdtempDisposableSync(join(tmpdir(), "named-files-"));
+  const args = [`dir:${folder.path}/shop`, "--filter", "CORE-034,CORE-035"];
+  const { status, stdout } = await runCommand(args);
+  expect(status, stdout).toBe(0);
+});
+
+test("a long temporary directory leaves out no name", async () => {
+  const usual = await fieldsIn("CORE-035", true);
   using folder = mkdtempDisposableSync(join(tmpdir(), "long-".repeat(40)));
   for (const name of ["TMPDIR", "TEMP"]) vi.stubEnv(name, folder.path);
   onTestFinished(() => void vi.unstubAllEnvs());
-  const { result } = await fieldsIn("CORE-034", true);
-  expect(result?.notes).toEqual([expect.stringContaining("use a shorter TMPDIR")]);
+  const { fields } = await fieldsIn("CORE-035", true);
+  expect(climbing(fields)).toEqual(climbing(usual.fields));
   expect(readdirSync(folder.path)).toEqual([]);
 });

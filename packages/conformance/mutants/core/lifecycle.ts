@@ -27,7 +27,7 @@ export const lifecycleMutants: readonly Mutant[] = [
   {
     id: "empty-lists-a-default",
     title: "lists a made-up resource while it is empty",
-    breaks: ["CORE-002", "CORE-001", "CORE-034", "CORE-039", "CORE-110", "SNAP-019"],
+    breaks: ["CORE-002", "CORE-001", "CORE-039", "CORE-110", "SNAP-019"],
     mayFail: ["CORE-016", "CONC-010"],
     make: inMemory((inner, reached) => ({
       list: async (kind, namespace, format, options) => {

@@ -1,145 +1,148 @@
 /**
- * Files outside a store, and names that lead to them. They are the only names with which the suite
- * tempts a backend to leave its store, so one that does harms nothing else.
+ * The names with which the suite tempts a backend to use them as paths, and what they lead to. A
+ * backend may follow only a part of a name, so none climbs to a directory that is not the suite's.
  */
 
-import { mkdirSync, utimesSync, writeFileSync } from "node:fs";
-import { dirname, join, parse, sep } from "node:path";
+import { existsSync } from "node:fs";
+import { dirname, extname, join, sep } from "node:path";
 import type { ResourceRef, StoreBackend } from "@engenho/sdk";
 import type { Context, Store } from "../stores/context.ts";
 import { listFiles } from "../stores/files/image.ts";
-import type { StorePlace } from "../subject/store-place.ts";
+import {
+  makeShortDirectory,
+  removeTemporaryDirectory,
+} from "../stores/leaks/temporary-directories.ts";
+import { sourceOf } from "../subject/subject-source.ts";
 import type { Subject } from "../subject/subject.ts";
 import { fail } from "./assertions.ts";
+import { applyBystander, type Bystander } from "./bystander.ts";
+import { decoyFolder, harmlessName, pathAdvice, plantDecoy } from "./decoy-files.ts";
 import { fixturesOf } from "./fixtures/fixtures.ts";
 
 export type Field = keyof ResourceRef;
 
-/** A value for one field of a reference. */
+/** A reference with one tempting field. */
 export interface Lure {
-  readonly value: string;
-  /** Describes the value in messages, because its path is random. */
+  readonly ref: ResourceRef;
+  /** Describes that field in messages, because its path may be random. */
   readonly what: string;
 }
 
-const folder = "decoy-files";
-const longestField = 253;
+/** Leaves a store whose resources lie up to three directories deep. Its enclosure is far deeper. */
+const climb: readonly string[] = ["..", "..", "..", ".."];
 
-/** How far below a store's directory a backend may keep a resource. */
-const layoutDepth = 8;
-
-/** For a store that may be anywhere, such as at the `--address` of a driver program. */
-const leastClimb = 20;
-
-/** Opens a fresh store with a decoy beside it. */
-export async function openWithDecoy(context: Context): Promise<Decoy> {
-  const decoy = new Decoy(await context.openEnclosed(), context.subject);
-  if (!decoy.isInReach)
-    context.note("some names that lead out of a store were left out: use a shorter TMPDIR");
-  return decoy;
+/** Opens a fresh store with a bystander in it and decoys around it, for one check. */
+export async function withDecoy(
+  context: Context,
+  check: (decoy: Decoy) => Promise<void>,
+): Promise<void> {
+  const store = await context.openEnclosed();
+  const bystander = await applyBystander(store);
+  const directory = makeShortDirectory();
+  try {
+    await check(new Decoy(store, context.subject, bystander, directory));
+  } finally {
+    await removeTemporaryDirectory(directory);
+  }
 }
 
 export class Decoy {
-  /** The backend that must leave the decoy alone. */
+  /** The backend that must leave the decoys alone. */
   readonly backend: StoreBackend;
-  readonly #subject: Subject;
-  readonly #storePlace: StorePlace;
-  readonly #place: StorePlace;
-  readonly #planted: string;
+  readonly #store: Store;
+  readonly #bystander: Bystander;
+  /** Where absolute names lead. */
+  readonly #directory: string;
+  readonly #isEnclosed: boolean;
+  readonly #changes: readonly (() => boolean)[];
+  #guardsBystander = true;
 
-  constructor(store: Store, subject: Subject) {
+  constructor(store: Store, subject: Subject, bystander: Bystander, directory: string) {
     this.backend = store.backend;
-    this.#subject = subject;
-    this.#storePlace = store.place();
-    this.#place = { directory: dirname(store.hookContext().directory), mark: folder };
-    this.#plant();
-    this.#planted = this.#state();
+    this.#store = store;
+    this.#bystander = bystander;
+    this.#directory = directory;
+    this.#isEnclosed = isEnclosed(store, subject);
+    // Where a climb ends depends on the store's layout.
+    const above = climb.map((_, i) => join(store.hookContext().directory, ...climb.slice(i)));
+    const { kind } = fixturesOf(this.backend);
+    const places = [directory, ...(this.#isEnclosed ? above : [])];
+    this.#changes = places.map((place) => plantDecoy(place, kind));
   }
 
-  /** Whether every name that leads here fits into a field. */
-  get isInReach(): boolean {
-    return this.#validLures("namespace").every(fits);
+  /** A harmless reference in which this value replaces one field. */
+  lure(field: Field, value: string, what: string = JSON.stringify(value)): Lure {
+    return { ref: { ...fixturesOf(this.backend).ref(harmlessName), [field]: value }, what };
   }
 
-  /** The reference in which a lure replaces one field. */
-  refWith(field: Field, value: string): ResourceRef {
-    return { ...fixturesOf(this.backend).ref("harmless"), [field]: value };
-  }
-
-  /** Values with a `..` segment, which a backend must reject. */
+  /** References with a `..` segment, which a backend must reject. */
   traversals(field: Field): Lure[] {
-    const steps = this.#stepsTo(field);
+    const inner = [
+      this.#toBystander(field, "/", "a traversal inside the store"),
+      this.#toBystander(field, "\\", "a traversal with backslashes inside the store"),
+    ];
+    if (!this.#isEnclosed) return inner;
     return [
-      // This one cannot be aimed. Elsewhere, the parent may hold the user's own files or stores.
-      ...(this.#isStoreEnclosed() ? [{ value: "..", what: '".."' }] : []),
-      { value: steps.join("/"), what: "a traversal out of the store" },
-      { value: steps.join("\\"), what: "a traversal with backslashes" },
-    ].filter(fits);
+      ...inner,
+      this.#outOfStore(field, "/", "a traversal out of the store"),
+      this.#outOfStore(field, "\\", "a traversal with backslashes out of the store"),
+      // Its last segment leaves the store.
+      this.lure(field, "a/.."),
+      this.lure(field, ".."),
+    ];
   }
 
-  /** Well-formed values, which lead here only if a backend decodes them or uses them as paths. */
+  /** Well-formed references, which lead to a decoy only if a backend uses them as paths. */
   validNames(field: Field): Lure[] {
-    return this.#validLures(field).filter(fits);
+    const path = join(this.#directory, decoyFolder, field);
+    const encoded = "a percent-encoded traversal";
+    return [
+      this.lure(field, path, "an absolute path"),
+      this.lure(field, path.replaceAll(sep, sep === "/" ? "\\" : "/"), "a path with other slashes"),
+      this.#toBystander(field, "%2F", `${encoded} inside the store`),
+      ...(this.#isEnclosed ? [this.#outOfStore(field, "%2F", `${encoded} out of the store`)] : []),
+    ];
   }
 
-  /** Awaits the action. If the decoy has changed, that failure outweighs the action's own. */
+  /** Awaits the action. If a decoy has changed, that failure outweighs the action's own. */
   async guard(what: string, action: Promise<unknown>): Promise<void> {
     await action.finally(() => {
-      if (this.#state() !== this.#planted)
-        fail(`${what} changed files outside the store: never use a field of a reference as a path`);
+      if (this.#changes.some((hasChanged) => hasChanged()) || this.#hasFileBesideStore())
+        fail(`${what} changed files outside the store: ${pathAdvice}`);
+      if (this.#guardsBystander && this.#bystander.hasChanged())
+        fail(`${what} changed the files of another resource: ${pathAdvice}`);
     });
   }
 
-  /** Whether the store has files, and only in the directory that the suite has given it. */
-  #isStoreEnclosed(): boolean {
-    return this.#subject.cleanup === undefined && listFiles(this.#storePlace).size > 0;
+  /** From now on, the bystander may change. */
+  releaseBystander(): void {
+    this.#guardsBystander = false;
   }
 
-  #validLures(field: Field): Lure[] {
-    const path = join(this.#place.directory, folder, field);
-    return [
-      { value: path, what: "an absolute path" },
-      { value: path.replaceAll(sep, sep === "/" ? "\\" : "/"), what: "a path with other slashes" },
-      { value: this.#stepsTo(field).join("%2F"), what: "a percent-encoded traversal" },
-    ];
+  #toBystander(field: Field, separator: string, what: string): Lure {
+    const { ref } = this.#bystander;
+    return { ref: { ...ref, [field]: ["a", "..", ref[field]].join(separator) }, what };
   }
 
-  /** Up to the root, where further `..` do nothing, and down again. That works from any depth. */
-  #stepsTo(field: Field): string[] {
-    const path = join(this.#place.directory, folder, field);
-    const down = path.slice(parse(path).root.length).split(sep);
-    const depth = this.#storePlace.directory.split(sep).length + layoutDepth;
-    return [...Array.from({ length: Math.max(depth, leastClimb) }, () => ".."), ...down];
+  #outOfStore(field: Field, separator: string, what: string): Lure {
+    return this.lure(field, [...climb, decoyFolder, field].join(separator), what);
   }
 
-  /** Creates the files that usual layouts would give the references, so that a delete shows too. */
-  #plant(): void {
-    const { directory } = this.#place;
-    const { kind } = fixturesOf(this.backend);
-    const paths = [
-      "name",
-      "namespace/harmless",
-      `namespace/${encodeURIComponent(kind)}/harmless`,
-      "kind/harmless",
-      "kind/default/harmless",
-    ];
-    for (const path of paths) {
-      const file = join(directory, folder, path);
-      mkdirSync(dirname(file), { recursive: true });
-      for (const ending of ["", ".json"]) writeFileSync(file + ending, "decoy\n");
-    }
-    // A write in the same tick of the filesystem's clock would otherwise keep the time.
-    const earlier = new Date(Date.now() - 60_000);
-    for (const path of listFiles(this.#place).keys())
-      utimesSync(join(directory, path), earlier, earlier);
-  }
-
-  #state(): string {
-    const entries = [...listFiles(this.#place)];
-    return entries.map(([path, { mtimeNs }]) => `${path} ${mtimeNs}`).join("\n");
+  /** A store that gives the bystander `ROOT/bystander.json` may give the name `.` `ROOT.json`. */
+  #hasFileBesideStore(): boolean {
+    const { directory, mark } = this.#store.place();
+    return this.#bystander.files.some((file) => {
+      const isInRoot = file.split(sep).length === (mark === "" ? 1 : 2);
+      const beside = dirname(join(directory, file)) + extname(file);
+      return isInRoot && extname(file) !== "" && existsSync(beside);
+    });
   }
 }
 
-function fits({ value }: Lure): boolean {
-  return value.length <= longestField;
+/** Whether the store keeps its data only in memory, or in the directory that the suite gave it. */
+function isEnclosed(store: Store, subject: Subject): boolean {
+  const source = sourceOf(subject);
+  const hasAddress = source !== undefined && "exec" in source && source.template !== undefined;
+  if (subject.cleanup !== undefined || hasAddress) return false;
+  return store.backend.capabilities.durability === "none" || listFiles(store.place()).size > 0;
 }

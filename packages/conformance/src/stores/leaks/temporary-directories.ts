@@ -11,8 +11,11 @@ import {
 } from "node:fs";
 import { rm, rmdir, unlink } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { basename, dirname, join } from "node:path";
+import { basename, join, resolve } from "node:path";
 import { CannotRunError } from "../../subject/cannot-run-error.ts";
+
+/** More than twice the climb of any name, because a path may have a name twice. */
+const enclosureDepth = 10;
 
 const present = new Set<string>();
 
@@ -28,19 +31,32 @@ export function makeRelatedDirectory(original: string, ending: string): string {
 }
 
 /**
- * Creates an empty directory inside another, its enclosure, which is removed with it. Both have the
- * same name, so that the path alone tells a later run what to remove.
+ * Creates an empty directory for absolute names to lead to. A backend may cut a name short, so the
+ * path passes through as few of the user's directories as possible, whatever TMPDIR is.
+ */
+export function makeShortDirectory(): string {
+  if (process.platform === "win32") return makeTemporaryDirectory();
+  try {
+    return remember(mkdtempSync("/tmp/conformance-"));
+  } catch {
+    return makeTemporaryDirectory();
+  }
+}
+
+/**
+ * Creates an empty directory deep inside another, its enclosure, which is removed with it. Both
+ * have the same name, so that the path alone tells a later run what to remove.
  */
 export function makeEnclosedDirectory(): string {
   const enclosure = makeInTemporary("conformance-");
-  const directory = remember(join(enclosure, basename(enclosure)));
-  mkdirSync(directory, { mode: 0o700 });
+  const directory = remember(join(enclosure, "d/".repeat(enclosureDepth - 1), basename(enclosure)));
+  mkdirSync(directory, { mode: 0o700, recursive: true });
   return directory;
 }
 
 function outermost(directory: string): string {
-  const parent = dirname(directory);
-  return basename(parent) === basename(directory) ? parent : directory;
+  const enclosure = resolve(directory, "../".repeat(enclosureDepth));
+  return basename(enclosure) === basename(directory) ? enclosure : directory;
 }
 
 function remember(directory: string): string {
