@@ -87,6 +87,21 @@ describe.skipIf(problem !== undefined)("in a disposable machine", { timeout: 300
     expect((await runHarmlessly(script, JSON.stringify(mistakes))).code).toBe(0);
   });
 
+  test.for(["namespaced", "encoded"])(
+    "nothing is run on a %s path from the root",
+    async (layout) => {
+      const exec = `${process.execPath} ${join(fixtures, "program.ts")} ${layout}`;
+      const { code, output, complaint } = await runHarmlessly(
+        conformanceBin,
+        "--exec",
+        exec,
+        "--smoke",
+      );
+      expect(output + complaint).toContain("without a namespace changed files outside the store");
+      expect(code).toBe(2);
+    },
+  );
+
   const backend = ["--backend", `follows=${join(fixtures, "follows-names.ts")}`];
 
   test("no requirement leads a plugin to the files beside the user's store", async () => {
