@@ -102,6 +102,14 @@ describe.skipIf(problem !== undefined)("in a disposable machine", { timeout: 300
     },
   );
 
+  test("a driver that turns the name . into a file beside its store fails", async () => {
+    const plugin = `follows=${join(fixtures, "flat-files.ts")}`;
+    const args = [address, "--backend", plugin, "--filter", "CORE-030,CORE-035"];
+    const { code, output } = await runHarmlessly(conformanceBin, ...args);
+    expect(output).toContain('apply with "." as name changed files outside the store');
+    expect(code).toBe(1);
+  });
+
   const backend = ["--backend", `follows=${join(fixtures, "follows-names.ts")}`];
 
   test("no requirement leads a plugin to the files beside the user's store", async () => {
