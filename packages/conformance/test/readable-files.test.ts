@@ -10,7 +10,7 @@ import {
   writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
-import { join, resolve } from "node:path";
+import { dirname, join, resolve } from "node:path";
 import { BackendError, type BackendPlugin } from "@engenho/sdk";
 import { beforeEach, describe, expect, onTestFinished, test } from "vitest";
 import { remoteSubject } from "../mutants/subjects/remote/subject.ts";
@@ -104,6 +104,15 @@ describe.skipIf(process.platform === "win32")("with the usual umask", () => {
     const open: Subject["open"] = ({ directory }) => openAt(join(directory, "store"));
     const subject = { name: "files", open, reopen: open };
     expect(await warnedIds(subject)).toEqual(isWarned ? ["CORE-100"] : []);
+  });
+
+  test("a subject that makes its own directory private gets no warning", async () => {
+    const openAt = openWith((path) => {
+      chmodSync(dirname(path), 0o700);
+      file(0o644)(path);
+    });
+    const open: Subject["open"] = ({ directory }) => openAt(join(directory, "store"));
+    expect(await warnedIds({ name: "files", open, reopen: open })).toEqual([]);
   });
 
   test("on Windows, whose modes mean nothing, there is no warning", async () => {

@@ -1,7 +1,7 @@
 /** CORE-100 to CORE-107: what an acknowledged write survives. */
 
 import { applySamples, assertSamples } from "../../checks/fixtures/apply-manifests.ts";
-import { warnOfReadableFiles } from "../../checks/readable-files.ts";
+import { warnOfReadableDirectory } from "../../checks/readable-files.ts";
 import {
   applyAll,
   applyMany,
@@ -188,7 +188,7 @@ async function stateSurvivesReopen(context: Context): Promise<void> {
   const samples = await applySamples(context, true);
   await assertSamples(await context.reopen(), samples, " after reopening the store");
   // CORE-029 gives a plugin this warning.
-  if (pluginAccessOf(context.subject) === undefined) warnOfReadableFiles(context.storeFiles());
+  if (pluginAccessOf(context.subject) === undefined) await warnOfReadableDirectory(context);
   await scenario(
     applyOtherEncodings(),
     reopen(),

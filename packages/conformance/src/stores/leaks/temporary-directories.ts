@@ -1,6 +1,7 @@
 /** Temporary directories that are removed when the process exits, at the latest. */
 
 import {
+  chmodSync,
   lstatSync,
   mkdirSync,
   mkdtempSync,
@@ -47,10 +48,11 @@ export function makeShortDirectory(): string {
  * Creates an empty directory deep inside another, its enclosure, which is removed with it. Both
  * have the same name, so that the path alone tells a later run what to remove.
  */
-export function makeEnclosedDirectory(): string {
+export function makeEnclosedDirectory(mode: number = 0o700): string {
   const enclosure = makeInTemporary("conformance-");
   const directory = remember(join(enclosure, "d/".repeat(enclosureDepth - 1), basename(enclosure)));
   mkdirSync(directory, { mode: 0o700, recursive: true });
+  chmodSync(directory, mode);
   return directory;
 }
 
