@@ -1,9 +1,10 @@
 /** Runs a program in its own process group, which never outlives this process. */
 
 import { type ChildProcess, type ChildProcessByStdio, spawn } from "node:child_process";
+import { createInterface } from "node:readline";
 import type { Readable, Writable } from "node:stream";
 import { BackendError } from "../contract/index.ts";
-import { maskValues } from "../plugin/secret-values.ts";
+import { maskValues, protectEnvironment } from "../plugin/secret-values.ts";
 
 /**
  * How long to wait for stdout to close after the group was killed. Only a process that left the
@@ -45,9 +46,14 @@ export class ProcessGroup {
     const { stdin, stderr, pid } = this.child;
     // EPIPE only means that the program has exited, which `ended` reports.
     stdin.on("error", () => {});
-    const showsLog = environment["ENGENHO_DRIVER_LOG"] === "1";
+    if (environment["ENGENHO_DRIVER_LOG"] === "1") {
+      protectEnvironment(environment);
+      // Whole lines, because a chunk may end within a secret.
+      createInterface({ input: stderr, crlfDelay: Infinity }).on("line", (line) =>
+        process.stderr.write(`${maskValues(line)}\n`),
+      );
+    }
     stderr.setEncoding("utf8").on("data", (text: string) => {
-      if (showsLog) process.stderr.write(text);
       // A part of a secret could not be masked after a cut.
       this.#logTail = maskValues(this.#logTail + text).slice(-4 * MAX_LOG_LINE);
     });
