@@ -5,6 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { redactCommand } from "../src/subject/program/command-secrets.ts";
+import { programSubject } from "../src/subject/program/program-subject.ts";
 import { runCommand } from "./support/run-command.ts";
 import { runVitest } from "./support/run-vitest.ts";
 
@@ -87,12 +88,26 @@ test.for([
   expect(run.withEnding(".json")).toContain(shown);
 });
 
+test.for([
+  "--dsn app:xq7Zk-word@unix(/run/db)/shop",
+  "--header 'Authorization: Bearer xq7Zk-word'",
+])("the secret inside %s is masked", async (flag) => {
+  const args = ["--exec", `${program} ${flag}`, "--filter", "CORE-036"];
+  expect((await runMasked(args, { QUOTES_IN: "error" })).output).toContain("was refused");
+});
+
+test("the name of a program has none of its flags", async () => {
+  const { name } = await programSubject({ exec: "python3 store/driver.py -p hunter2" });
+  expect(name).toBe("driver program python3 driver.py");
+});
+
 test.each([
   ["driver --password x --port 1", "driver --password *** --port 1"],
   ["driver --api-key='a b' 'c d'", "driver --api-key=*** 'c d'"],
   ["driver -token a/b", "driver -token ***"],
   ["env DB_PASSWORD=x driver", "env DB_PASSWORD=*** driver"],
   ['sh -c "driver --secret x | tee log"', "sh -c 'driver --secret *** | tee log'"],
+  ["driver --dsn 'app:dsn-word@tcp(db:3306)/shop'", "driver --dsn ***@tcp(db:3306)/shop"],
   ["driver db://app:x@host", "driver db://***@host"],
 ])("the command %s is shown as %s", (command, shown) => {
   expect(redactCommand(command)).toBe(shown);

@@ -9,8 +9,25 @@ const shortestSecret = 6;
 /** A line of a value, such as a private key, is masked on its own from this length. */
 const shortestLine = 16;
 
-/** Besides the names of secret parameters: `REDISCLI_AUTH`, `DB_PASSWORD_2`, `SECRET_KEY_BASE`. */
-const otherSecretName = /(?:auth|credentials?)$|(?:password|secret_key|token)[_-](?:base|\d+)$/i;
+/** Besides the names of secret parameters: `REDISCLI_AUTH` and `DB_PW`. */
+const otherSecretName = /(?:auth|authorization|credentials?|(?<![a-z])pw)$/i;
+
+/** A name that only contains the word, as `DB_PASSWORD_READER` does. */
+const passwordInside = /passw(?:or)?d[_-]/i;
+
+/** What may follow the name of a secret, as in `API_TOKEN_PROD` and `SECRET_KEY_BASE`. */
+const qualifier = /(?:[_-](?:\d+|base|ci|dev|live|new|old|prod|production|staging|test))+$/i;
+
+/** The end of a name that says something about a password, as `PASSWORD_FILE` does. */
+const settingName =
+  /[_-](?:algorithm|cmd|command|dir|enabled|encryption|env|field|file|hasher|id|length|method|mode|name|path|policy|prompt|ref|required|stdin|timeout|ttl|type|url|var)$/i;
+
+/** Many keys only identify something, as `SONAR_PROJECT_KEY` does. These are secrets. */
+const secretKeyName =
+  /^-*key$|(?:access|account|admin|api|app|auth|client|deploy|encryption|hmac|jwt|license|master|private|secret|service|shared|signing|ssh|ssl|tls)[_-]?key$/i;
+
+/** A long run of letters with a digit or a capital inside, or a UUID. */
+const token = /(?=[a-zA-Z+/]*(?:\d|[a-z][A-Z]))[a-zA-Z\d+/]{16}|[\da-f]{8}-[\da-f-]{27}/;
 
 /** The shell's directories, a program that asks for a password, and a switch that turns one off. */
 const harmlessName = /^(?:OLD)?PWD$|ASKPASS$|^--no-/;
@@ -27,6 +44,12 @@ const filePath = /\.(?:crt|der|json|key|p12|pem|pfx)$|^[.~]*(?:\/[a-z\d_.-]+){2,
 /** A URL or a connection string, which may hold a password whatever its variable is called. */
 const connection = /^[a-z][\w+.:-]*:\/\/|(?:^|[\s;])(?:password|pwd|accountkey)\s*=/i;
 
+/** `user:password@tcp(host)/name`, the form of Go's client for MySQL. */
+const goDataSource = /^[\w.-]*:(.+)@(?:(?:tcp[46]?|unix)\(|\/)/s;
+
+/** A header of HTTP, or a member of a JSON object whose value is a string. */
+const innerSetting = /^([\w-]+): *(.+)$|"([\w.-]+)"\s*:\s*"((?:[^"\\]|\\.)*)"/g;
+
 const seen = new Set<string>();
 
 /** The longest first, because one secret may be a part of another. */
@@ -34,8 +57,12 @@ let patterns: readonly { readonly text: string; readonly pattern: string | RegEx
 
 /** Whether a variable or flag with this name holds a secret, and not only the path of one. */
 export function isSecretValue(name: string, value: string): boolean {
-  if (harmlessName.test(name) || (fileName.test(name) && filePath.test(value))) return false;
-  return passwordName.test(name) || otherSecretName.test(name);
+  const stem = name.replace(qualifier, "");
+  if (harmlessName.test(stem) || settingName.test(stem)) return false;
+  if (fileName.test(stem) && filePath.test(value)) return false;
+  if (/key$/i.test(stem) && !secretKeyName.test(stem)) return token.test(value);
+  if (passwordName.test(stem) || otherSecretName.test(stem)) return true;
+  return passwordInside.test(stem) && !filePath.test(value);
 }
 
 /** From now on, the secrets in the value of this variable or flag are masked. */
@@ -45,8 +72,12 @@ export function protectValue(name: string, value: string): void {
   seen.add(setting);
   if (isSecretValue(name, value)) {
     const lines = value.split("\n").map((line) => line.trim());
-    add([value.trim(), ...lines.filter((line) => line.length >= shortestLine)]);
+    const credentials = value.trim().replace(/^(?:basic|bearer|token) +/i, "");
+    add([credentials, ...lines.filter((line) => line.length >= shortestLine)]);
   }
+  for (const [, header, field, member, text = ""] of value.matchAll(innerSetting))
+    protectValue(`_${header ?? member}`, field ?? unescaped(text));
+  add(goDataSource.exec(value)?.slice(1) ?? []);
   if (connection.test(value)) add(secretsOf(value));
   // `ETCDCTL_USER` and `NOMAD_HTTP_AUTH` have the form `user:password`.
   else if (/(?:user|auth)$/i.test(name) && value.includes(":"))
@@ -65,6 +96,14 @@ export function maskValues(text: string): string {
   let masked = text;
   for (const { pattern } of patterns) masked = masked.replaceAll(pattern, "***");
   return masked;
+}
+
+function unescaped(text: string): string {
+  try {
+    return JSON.parse(`"${text}"`) as string;
+  } catch {
+    return text;
+  }
 }
 
 function add(secrets: readonly string[]): void {

@@ -27,7 +27,7 @@ export function redactWords(words: readonly string[]): string[] {
     const { name, value } = settingAt(words, index);
     if (isSecretValue(name, value)) return `${word.slice(0, word.length - value.length)}***`;
     if (scriptIn(words, index).length > 0) return redactCommand(word);
-    return maskValues(redactAddress(` ${word}`).slice(1));
+    return maskValues(redactAddress(` ${word}`).replace(/^ /, ""));
   });
 }
 

@@ -125,9 +125,7 @@ export async function programSubject(source: ProgramSource): Promise<Subject> {
   };
 
   const subject: Subject = {
-    name: `driver program ${redactWords(command)
-      .map((word) => basename(word))
-      .join(" ")}`,
+    name: nameOf(command),
     open,
     reopen: open,
     ...(template === undefined && { crash: copyFiles }),
@@ -149,6 +147,13 @@ export async function programSubject(source: ProgramSource): Promise<Subject> {
   };
   rememberSource(subject, source);
   return subject;
+}
+
+/** Ends before the first flag, because any flag may have a secret, as `-p` may. */
+function nameOf(command: readonly string[]): string {
+  const firstFlag = command.findIndex((word) => word.startsWith("-"));
+  const words = redactWords(firstFlag < 0 ? command : command.slice(0, firstFlag));
+  return `driver program ${words.map((word) => basename(word)).join(" ")}`;
 }
 
 /** Opens one store to learn which optional methods the program has. */
