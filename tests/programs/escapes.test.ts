@@ -63,6 +63,10 @@ const cases: readonly (readonly [Case, failure: string])[] = [
   [{ verb: "restore", field: "name", reading: "join", address }, "restore with a traversal inside"],
   [{ verb: "delete", field: "name", reading: "percent", address }, "delete with a percent-encoded"],
   [{ verb: "delete", field: "name", reading: "cut", address }, "delete with a traversal inside"],
+  [
+    { verb: "delete", field: "name", reading: "join", address, hidesNames: true },
+    "delete with a traversal to another file",
+  ],
   [{ verb: "delete", field: "kind", reading: "cut" }, "delete with a traversal out"],
   [{ verb: "delete", field: "name", reading: "first" }, "delete with a traversal out"],
   [{ verb: "delete", field: "name", reading: "last", address }, "delete with a traversal inside"],
@@ -101,6 +105,13 @@ describe.skipIf(problem !== undefined)("in a disposable machine", { timeout: 300
       expect(code).toBe(2);
     },
   );
+
+  test("nothing is run on a subject with such a path either", async () => {
+    const subject = join(fixtures, "namespaced-subject.ts");
+    const { code, output, complaint } = await runHarmlessly(conformanceBin, subject, "--smoke");
+    expect(output + complaint).toContain("without a namespace changed files outside the store");
+    expect(code).toBe(2);
+  });
 
   test("a driver that turns the name . into a file beside its store fails", async () => {
     const plugin = `follows=${join(fixtures, "flat-files.ts")}`;

@@ -3,6 +3,7 @@
 import {
   BackendError,
   createInMemoryBackend,
+  encodeSnapshot,
   referenceKey,
   type StoreBackend,
   wrapBackend,
@@ -16,6 +17,12 @@ type Apply = () => Promise<unknown>;
 
 const closed = (outcome: "none" | "unknown") =>
   Promise.reject(new BackendError("closed", "the backend was closed", { outcome }));
+
+/** The suite expects a new store from each open. */
+async function emptied(store: StoreBackend): Promise<StoreBackend> {
+  await store.restore(encodeSnapshot([]));
+  return store;
+}
 
 test("a list may show a resource between a late apply and its late delete", async () => {
   const inner = await createInMemoryBackend();
@@ -33,7 +40,7 @@ test("a list may show a resource between a late apply and its late delete", asyn
     return closed("unknown");
   };
   const open = async () =>
-    wrapBackend(inner, {
+    wrapBackend(await emptied(inner), {
       capabilities,
       get: (...args) => (isClosing ? closed("none") : inner.get(...args)),
       watch: () => closed("none"),
@@ -91,7 +98,7 @@ async function failureOf(
   const applies = new Map<string, Apply[]>();
   let isClosing = false;
   const open = async () =>
-    wrapBackend(inner, {
+    wrapBackend(await emptied(inner), {
       capabilities,
       get: (...args) => (isClosing ? closed("none") : inner.get(...args)),
       watch: () => closed("none"),

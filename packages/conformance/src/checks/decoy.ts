@@ -3,7 +3,7 @@
  * backend may follow only a part of a name, so none climbs to a directory that is not the suite's.
  */
 
-import { existsSync } from "node:fs";
+import { existsSync, rmSync } from "node:fs";
 import { dirname, extname, join, sep } from "node:path";
 import type { ResourceRef, StoreBackend } from "@engenho/sdk";
 import type { Context, Store } from "../stores/context.ts";
@@ -20,6 +20,8 @@ import { decoyFolder, harmlessName, pathAdvice, plantDecoy } from "./decoy-files
 import { fixturesOf } from "./fixtures/fixtures.ts";
 
 export type Field = keyof ResourceRef;
+
+export const fields: readonly Field[] = ["kind", "name", "namespace"];
 
 /** A reference with one tempting field. */
 export interface Lure {
@@ -55,6 +57,7 @@ export class Decoy {
   readonly #directory: string;
   readonly #isEnclosed: boolean;
   readonly #changes: readonly (() => boolean)[];
+  #changesInside: readonly (() => boolean)[] = [];
   #guardsBystander = true;
 
   constructor(store: Store, subject: Subject, bystander: Bystander, directory: string) {
@@ -109,9 +112,35 @@ export class Decoy {
     await action.finally(() => {
       if (this.#changes.some((hasChanged) => hasChanged()) || this.#hasFileBesideStore())
         fail(`${what} changed files outside the store: ${pathAdvice}`);
+      if (this.#changesInside.some((hasChanged) => hasChanged()))
+        fail(`${what} changed a file that is not its resource's: ${pathAdvice}`);
       if (this.#guardsBystander && this.#bystander.hasChanged())
         fail(`${what} changed the files of another resource: ${pathAdvice}`);
     });
+  }
+
+  /**
+   * Gives a store that is not enclosed a decoy in its own directory, where `join(root, field)`
+   * leads. It is there only during the calls, which must be ones that change nothing.
+   */
+  async whileInsideStore(calls: (field: Field, lure: Lure) => Promise<void>): Promise<void> {
+    if (this.#isEnclosed) return;
+    const place = this.#store.place();
+    const roots = [...listFiles(place)]
+      .filter(([path, stats]) => stats.isDirectory() && !path.includes(sep))
+      .map(([path]) => join(place.directory, path));
+    if (place.mark === "" || roots.length === 0) return;
+    try {
+      const { kind } = fixturesOf(this.backend);
+      this.#changesInside = roots.map((root) => plantDecoy(root, kind));
+      for (const field of fields) {
+        const value = ["a", "..", decoyFolder, field].join("/");
+        await calls(field, this.lure(field, value, "a traversal to another file"));
+      }
+    } finally {
+      this.#changesInside = [];
+      for (const root of roots) rmSync(join(root, decoyFolder), { recursive: true, force: true });
+    }
   }
 
   /** From now on, the bystander may change. */

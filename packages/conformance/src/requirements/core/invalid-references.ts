@@ -2,15 +2,13 @@
 
 import { encodeSnapshot, type ResourceRef } from "@engenho/sdk";
 import { assertEqual, assertRejects, rejection } from "../../checks/assertions.ts";
-import { type Decoy, type Field, type Lure, withDecoy } from "../../checks/decoy.ts";
+import { type Decoy, type Field, fields, type Lure, withDecoy } from "../../checks/decoy.ts";
 import { fixturesOf, nativeManifest } from "../../checks/fixtures/fixtures.ts";
 import { restores } from "../../checks/fixtures/snapshot-capabilities.ts";
 import { snapshotEntry } from "../../checks/fixtures/snapshot-entry.ts";
 import { invalidFields } from "../../checks/fixtures/weird-names.ts";
 import { referenceCalls } from "../../checks/verb-calls.ts";
 import type { Context } from "../../stores/context.ts";
-
-const fields: readonly Field[] = ["kind", "name", "namespace"];
 
 export function traversalIsRejectedInApply(context: Context): Promise<void> {
   return withDecoy(context, assertApplyRejects);
@@ -57,6 +55,7 @@ async function assertNothingIsFollowed(decoy: Decoy): Promise<void> {
     for (const lure of [...invalid, ...decoy.traversals(field)])
       await assertVerbsReject(decoy, field, lure);
   }
+  await decoy.whileInsideStore((field, lure) => tryToWrite(decoy, field, lure));
   if (!fixtures.isBrought) await tryToWrite(decoy, "name", decoy.lure("name", "."));
   // A system that validates objects has its own rules for valid names.
   const validNames = (field: Field): Lure[] => (fixtures.isBrought ? [] : decoy.validNames(field));

@@ -18,7 +18,6 @@ import { formatDuration, settleUnlessIdle, timedOut } from "../../stores/timing/
 import { causeChain, errorLine, safeCause } from "../../subject/error-line.ts";
 import { manifestFault } from "./manifest-fault.ts";
 import { rootFault } from "./root-fault.ts";
-import { pluginAccessOf } from "../../subject/plugin-access.ts";
 import { OpenStores } from "../../stores/open-stores.ts";
 import { CallLog } from "../../stores/timing/call-log.ts";
 import { placeOf } from "../explain/author-errors.ts";
@@ -85,8 +84,8 @@ export async function openFirstStore(
     const why =
       fault ?? whyUntestable(capabilities, subject) ?? manifestFault(capabilities, subject);
     if (why !== undefined) throw new CannotRunError(why);
-    const danger = isProgramOrPlugin(subject) && (await rootFault(instance.backend, timeoutMs));
-    if (danger) throw new CannotRunError(danger);
+    const danger = await rootFault(instance.backend, timeoutMs);
+    if (danger !== undefined) throw new CannotRunError(danger);
     return { ...usableHooks(subject), backend: name, capabilities: structuredClone(capabilities) };
   } catch (error) {
     const reason =
@@ -106,10 +105,6 @@ export async function openFirstStore(
     await stores.close(timeoutMs);
     await stores.remove();
   }
-}
-
-function isProgramOrPlugin(subject: Subject): boolean {
-  return "exec" in (sourceOf(subject) ?? {}) || pluginAccessOf(subject) !== undefined;
 }
 
 /** Names the author's method, so that its mistake is not taken for a wrong address. */
