@@ -3,7 +3,6 @@
 import {
   BackendError,
   createInMemoryBackend,
-  encodeSnapshot,
   referenceKey,
   type StoreBackend,
   wrapBackend,
@@ -18,10 +17,14 @@ type Apply = () => Promise<unknown>;
 const closed = (outcome: "none" | "unknown") =>
   Promise.reject(new BackendError("closed", "the backend was closed", { outcome }));
 
-/** The suite expects a new store from each open. */
-async function emptied(store: StoreBackend): Promise<StoreBackend> {
-  await store.restore(encodeSnapshot([]));
-  return store;
+/** The suite probes its first store with a write, which must not reach the store of the check. */
+function afterFirstStore(open: () => Promise<StoreBackend>): () => Promise<StoreBackend> {
+  let opens = 0;
+  return async () => {
+    const store = await open();
+    if (opens++ > 0) return store;
+    return wrapBackend(await createInMemoryBackend(), { capabilities: store.capabilities });
+  };
 }
 
 test("a list may show a resource between a late apply and its late delete", async () => {
@@ -40,7 +43,7 @@ test("a list may show a resource between a late apply and its late delete", asyn
     return closed("unknown");
   };
   const open = async () =>
-    wrapBackend(await emptied(inner), {
+    wrapBackend(inner, {
       capabilities,
       get: (...args) => (isClosing ? closed("none") : inner.get(...args)),
       watch: () => closed("none"),
@@ -80,7 +83,10 @@ test("a list may show a resource between a late apply and its late delete", asyn
   };
   const startClosing = step(async () => void (isClosing = true));
   const check = scenario(applyAll(), startClosing, closeDuringWrites({ count: 90 }), verifyAll());
-  const { status, message } = await runOne(check, fakeSubject({ open, reopen }));
+  const { status, message } = await runOne(
+    check,
+    fakeSubject({ open: afterFirstStore(open), reopen }),
+  );
   expect(message ?? status).toBe("passed");
   expect(chains).not.toEqual([]);
 });
@@ -98,7 +104,7 @@ async function failureOf(
   const applies = new Map<string, Apply[]>();
   let isClosing = false;
   const open = async () =>
-    wrapBackend(await emptied(inner), {
+    wrapBackend(inner, {
       capabilities,
       get: (...args) => (isClosing ? closed("none") : inner.get(...args)),
       watch: () => closed("none"),
@@ -114,7 +120,10 @@ async function failureOf(
   const reopen = async () => wrapBackend(inner, { capabilities, ...afterReopen(inner, applies) });
   const startClosing = step(async () => void (isClosing = true));
   const check = scenario(startClosing, closeDuringWrites({ count: 90 }), verifyAll());
-  const { status, message } = await runOne(check, fakeSubject({ open, reopen }));
+  const { status, message } = await runOne(
+    check,
+    fakeSubject({ open: afterFirstStore(open), reopen }),
+  );
   return message ?? status;
 }
 
