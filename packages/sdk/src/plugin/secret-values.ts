@@ -16,18 +16,22 @@ const otherSecretName = /(?:auth|authorization|credentials?|(?<![a-z])pw)$/i;
 const passwordInside = /passw(?:or)?d[_-]/i;
 
 /** What may follow the name of a secret, as in `API_TOKEN_PROD` and `SECRET_KEY_BASE`. */
-const qualifier = /(?:[_-](?:\d+|base|ci|dev|live|new|old|prod|production|staging|test))+$/i;
+const qualifier = /^[_-](?:\d+|base|ci|dev|live|new|old|prod|production|staging|test)$/i;
 
 /** The end of a name that says something about a password, as `PASSWORD_FILE` does. */
 const settingName =
   /[_-](?:algorithm|cmd|command|dir|enabled|encryption|env|field|file|hasher|id|length|method|mode|name|path|policy|prompt|ref|required|stdin|timeout|ttl|type|url|var)$/i;
 
 /** Many keys only identify something, as `SONAR_PROJECT_KEY` does. These are secrets. */
-const secretKeyName =
-  /^-*key$|(?:access|account|admin|api|app|auth|client|deploy|encryption|hmac|jwt|license|master|private|secret|service|shared|signing|ssh|ssl|tls)[_-]?key$/i;
+const secretKeyKinds: readonly string[] =
+  "access account admin api app auth client deploy encryption hmac jwt license master private secret service shared signing ssh ssl tls".split(
+    " ",
+  );
 
-/** A long run of letters with a digit or a capital inside, or a UUID. */
-const token = /(?=[a-zA-Z+/]*(?:\d|[a-z][A-Z]))[a-zA-Z\d+/]{16}|[\da-f]{8}-[\da-f-]{27}/;
+/** A token has a run of letters and digits of this length. */
+const shortestToken = 16;
+
+const uuid = /^[\da-f]{8}-[\da-f-]{27}$/;
 
 /** The shell's directories, a program that asks for a password, and a switch that turns one off. */
 const harmlessName = /^(?:OLD)?PWD$|ASKPASS$|^--no-/;
@@ -38,17 +42,19 @@ const commonWord = /^(?:default|disabled|enabled|engenho|password|postgres|requi
 /** Such a setting often names a file instead, as `PGSSLKEY` does. */
 const fileName = /(?:key|credentials?)$/i;
 
-/** A key in base64 may start with a slash too, but it has capitals and no dot. */
-const filePath = /\.(?:crt|der|json|key|p12|pem|pfx)$|^[.~]*(?:\/[a-z\d_.-]+){2,}$/;
+const keyFile = /\.(?:crt|der|json|key|p12|pem|pfx)$/;
 
-/** A URL or a connection string, which may hold a password whatever its variable is called. */
-const connection = /^[a-z][\w+.:-]*:\/\/|(?:^|[\s;])(?:password|pwd|accountkey)\s*=/i;
+/** A key in base64 may start with a slash too, but it has capitals. */
+const lowerCasePath = /^[.~]*(?:\/[a-z\d_.-]+){2,}$/;
+
+/** A URL or a connection string may hold a password, whatever its variable is called. */
+const url = /^[a-z][\w+.:-]*:\/\//i;
+const passwordSetting = /(?:^|[\s;])(?:password|pwd|accountkey) ?=/i;
 
 /** `user:password@tcp(host)/name`, the form of Go's client for MySQL. */
 const goDataSource = /^[\w.-]*:(.+)@(?:(?:tcp[46]?|unix)\(|\/)/s;
 
-/** A header of HTTP, or a member of a JSON object whose value is a string. */
-const innerSetting = /^([\w-]+): *(.+)$|"([\w.-]+)"\s*:\s*"((?:[^"\\]|\\.)*)"/g;
+const httpHeader = /^([\w-]+):(.+)$/;
 
 const seen = new Set<string>();
 
@@ -57,12 +63,12 @@ let patterns: readonly { readonly text: string; readonly pattern: string | RegEx
 
 /** Whether a variable or flag with this name holds a secret, and not only the path of one. */
 export function isSecretValue(name: string, value: string): boolean {
-  const stem = name.replace(qualifier, "");
+  const stem = withoutQualifiers(name);
   if (harmlessName.test(stem) || settingName.test(stem)) return false;
-  if (fileName.test(stem) && filePath.test(value)) return false;
-  if (/key$/i.test(stem) && !secretKeyName.test(stem)) return token.test(value);
+  if (fileName.test(stem) && isPath(value)) return false;
+  if (/key$/i.test(stem) && !isSecretKeyName(stem)) return isToken(value);
   if (passwordName.test(stem) || otherSecretName.test(stem)) return true;
-  return passwordInside.test(stem) && !filePath.test(value);
+  return passwordInside.test(stem) && !isPath(value);
 }
 
 /** From now on, the secrets in the value of this variable or flag are masked. */
@@ -75,10 +81,11 @@ export function protectValue(name: string, value: string): void {
     const credentials = value.trim().replace(/^(?:basic|bearer|token) +/i, "");
     add([credentials, ...lines.filter((line) => line.length >= shortestLine)]);
   }
-  for (const [, header, field, member, text = ""] of value.matchAll(innerSetting))
-    protectValue(`_${header ?? member}`, field ?? unescaped(text));
+  const [, header, field = ""] = httpHeader.exec(value) ?? [];
+  if (header !== undefined) protectValue(`_${header}`, field.trim());
+  protectMembers(value);
   add(goDataSource.exec(value)?.slice(1) ?? []);
-  if (connection.test(value)) add(secretsOf(value));
+  if (url.test(value) || passwordSetting.test(value)) add(secretsOf(value));
   // `ETCDCTL_USER` and `NOMAD_HTTP_AUTH` have the form `user:password`.
   else if (/(?:user|auth)$/i.test(name) && value.includes(":"))
     add([value.slice(value.indexOf(":") + 1)]);
@@ -98,11 +105,36 @@ export function maskValues(text: string): string {
   return masked;
 }
 
-function unescaped(text: string): string {
+function withoutQualifiers(name: string): string {
+  const words = name.split(/(?=[_-])/);
+  return words.slice(0, words.findLastIndex((word) => !qualifier.test(word)) + 1).join("");
+}
+
+function isSecretKeyName(name: string): boolean {
+  const start = name.toLowerCase().replace(/[_-]?key$/, "");
+  return /^-*key$/i.test(name) || secretKeyKinds.some((kind) => start.endsWith(kind));
+}
+
+/** A long run of letters with a digit or a capital inside, or a UUID. */
+function isToken(value: string): boolean {
+  const runs = value.split(/[^a-zA-Z\d+/]/).filter((run) => run.length >= shortestToken);
+  return runs.some((run) => /\d|[a-z][A-Z]/.test(run)) || uuid.test(value.trim());
+}
+
+function isPath(value: string): boolean {
+  return keyFile.test(value) || lowerCasePath.test(value);
+}
+
+/** Treats each string in a JSON object as a variable with its member's name. */
+function protectMembers(value: string): void {
+  if (!value.includes("{")) return;
   try {
-    return JSON.parse(`"${text}"`) as string;
+    JSON.parse(value, (member, text: unknown) => {
+      if (typeof text === "string") protectValue(`_${member}`, text);
+      return text;
+    });
   } catch {
-    return text;
+    // The value is not JSON.
   }
 }
 
