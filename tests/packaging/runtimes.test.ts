@@ -10,7 +10,13 @@ import type { Report } from "@engenho/conformance";
 import { mutants, soundSubjects } from "@engenho/conformance/mutants";
 import { bun, deno, freePorts, runtimeVariables, serverForTests } from "@engenho/testbed";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
-import { asUser, isRoot, startServer, statusFor } from "../../packages/cli/test/other-users.ts";
+import {
+  asUser,
+  isRoot,
+  run as runProgram,
+  startServer,
+  statusFor,
+} from "../../packages/cli/test/other-users.ts";
 import { type CommandResult, runCommand } from "../run-command.ts";
 import { installTarballs } from "./install-tarballs.ts";
 import { newcomersEnvironment } from "./newcomers-environment.ts";
@@ -142,13 +148,6 @@ describe.for(runtimes)("$name", ({ name, program, run, start, plugin, peer, diff
       expect(output).toContain("login with ***");
     });
 
-    test.runIf(name === "Bun")("the example's new store is private", async () => {
-      const script = `umask 022; ${conformance} mine:./c ${backend} --filter CORE-029`;
-      const { code, output } = await shell(script);
-      expect(code, output).toBe(0);
-      expect(output).not.toContain("other users can read");
-    });
-
     test("engenho test runs the suite, and interop exchanges snapshots", async () => {
       const { code, output } = await shell(`
         ${start}engenho test mine:./b ${backend} --filter CORE-001
@@ -249,6 +248,17 @@ test.runIf(await serverForTests(deno))(
     expect(await statusFor([], `${url}/engenho/v1/snapshot`)).toBe(401);
   },
 );
+
+test.runIf(await serverForTests(bun))("the Bun example's new store is private", async () => {
+  const suite = "bunx --bun conformance mine:./private --backend mine=./bun-sqlite.ts";
+  const script = `umask 022; ${suite} --filter CORE-029`;
+  const { status, output } = await runProgram(
+    ["env", "--chdir", project, "sh", "-c", script],
+    environment,
+  );
+  expect(status, output).toBe(0);
+  expect(output).not.toContain("other users can read");
+});
 
 function serveOn(runtime: string): readonly string[] {
   const inProject = ["env", "--chdir", project];
