@@ -2,6 +2,7 @@
 
 import { join } from "node:path";
 import { openStore } from "@engenho/cli";
+import { decodeSnapshotFile, snapshotWithFacts } from "@engenho/sdk/internal";
 import { describe, expect, test } from "vitest";
 import { standardRecordings } from "../../tools/release/recordings.ts";
 import { directoryWith, expectWholeAndWritable, readData } from "./recorded-data.ts";
@@ -19,7 +20,16 @@ describe.for(recordings)("the release $name", ({ directory }) => {
   }
 
   test.for(Object.keys(stores))("its %s opens whole, and takes writes", async (name) => {
-    await expectWholeAndWritable(opener(name), stores[name].snapshot);
+    const { snapshot, facts = {}, backup = snapshot } = stores[name];
+    const open = opener(name);
+    {
+      await using store = await open();
+      const read = await snapshotWithFacts(store);
+      expect(read.facts).toEqual(facts);
+      const file = decodeSnapshotFile(new Uint8Array(Buffer.from(backup, "base64")));
+      expect(file).toMatchObject({ facts, hash: expect.not.stringMatching("differs") });
+    }
+    await expectWholeAndWritable(open, snapshot);
   });
 
   test("its shared mix refuses the file that it has replaced", async () => {

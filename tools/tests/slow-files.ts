@@ -165,8 +165,10 @@ const namesByFolder: Readonly<Record<string, readonly string[]>> = {
     "threads",
   ],
   "packages/cli/test": [
+    "backup-facts",
     "backup-files",
     "backup-in-place",
+    "backup-model",
     "broken-clients",
     "cluster-file",
     "damaged-manifest",
@@ -198,6 +200,7 @@ const namesByFolder: Readonly<Record<string, readonly string[]>> = {
     "mix/two-processes",
     "mix/workloads",
     "must-exist",
+    "nomad-backups",
     "nomad-tokens",
     "named-objects",
     "operation",

@@ -11,6 +11,7 @@ import { collectionPath } from "./api/served-kinds.ts";
 import { clusterRestored } from "./feed.ts";
 import { servedVersionOf } from "./objects/applied-manifest.ts";
 import { applyBody } from "./objects/apply-body.ts";
+import { withBinding } from "./objects/binding.ts";
 import { type KubeObject, placeOf } from "./objects/kube-object.ts";
 import { type Mapping, mappingAt } from "./objects/mapping.ts";
 import { envelopeKey, fieldManager, unpackEnvelope } from "./objects/marks.ts";
@@ -107,11 +108,12 @@ export class ObjectClient {
     const metadata = new Map(mappingAt(manifest, "metadata"));
     // The owners may not have been written yet.
     metadata.delete("ownerReferences");
+    const bound = withBinding(manifest, this.#source.known(this.#ref)?.addedBinding);
     const response = await this.#parts.client.send({
       method: "PATCH",
       path: `${this.#path(servedVersionOf(manifest, this.#source.kind))}${applyQuery}&dryRun=All`,
       headers: applyHeaders,
-      body: applyBody(new Map(manifest).set("metadata", metadata), entry, this.#parts, {}),
+      body: applyBody(new Map(bound).set("metadata", metadata), entry, this.#parts, {}),
     });
     return isInvalidField(response) ? apiError(response.status, response.text, "none") : undefined;
   }
@@ -124,7 +126,8 @@ export class ObjectClient {
     const mayAdopt = adopt && (expected ?? "absent") === "absent";
     for (let attempt = 1; ; attempt++) {
       const found = await this.#findTarget(expected, attempt, mayAdopt);
-      const body = applyBody(manifest, entry, this.#parts, preconditionsOf(found));
+      const bound = withBinding(manifest, found?.addedBinding);
+      const body = applyBody(bound, entry, this.#parts, preconditionsOf(found));
       const response = await client.send({ method: "PATCH", path, headers: applyHeaders, body });
       if (response.status < 300) {
         const written = await this.#awaitApplied(

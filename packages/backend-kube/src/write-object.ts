@@ -8,12 +8,14 @@ import type { Discovery } from "./api/discovery.ts";
 import { withLiveClaim } from "./claim-reference.ts";
 import type { ObjectClient } from "./object-client.ts";
 import { appliedManifest } from "./objects/applied-manifest.ts";
+import { withBinding } from "./objects/binding.ts";
 import { hasFields } from "./objects/drift.ts";
 import type { Mapping } from "./objects/mapping.ts";
 import { revisionKey } from "./objects/marks.ts";
 import { isSameOwner, type OwnerName, ownerNameOf, ownersNamedIn } from "./objects/owners.ts";
 import { withEditsKept } from "./objects/webhook-edits.ts";
 import { liveOwners, withOwners } from "./owner-references.ts";
+import { freeReleasedVolume, rebindingOf } from "./restore/own-volumes.ts";
 import type { StoreParts } from "./store-parts.ts";
 
 /** The codes with which a right, webhook or policy refuses a write. */
@@ -38,7 +40,10 @@ export async function writeObject(
   const owners = await liveOwners(manifest, entry.ref, discovery, parts);
   const apply = async (fields: Mapping, references: typeof owners): Promise<Written> => {
     const sent = await withLiveClaim(withOwners(fields, references), entry, object, parts);
-    return object.apply(entry, sent, expected);
+    const unfreed = await freeReleasedVolume(entry, parts);
+    const bound = withBinding(sent, rebindingOf(entry)?.binding);
+    const written = await object.apply(entry, bound, expected);
+    return { ...written, warnings: [...unfreed, ...(written.warnings ?? [])] };
   };
   const last =
     owners !== undefined || mustKeepEdits ? await object.lastWrite(entry, manifest) : undefined;

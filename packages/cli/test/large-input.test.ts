@@ -78,7 +78,7 @@ test("no snapshot file is written that its hash would make too large to read", a
   // The untouched pages take no memory.
   const snapshot = new Uint8Array(maxFileBytes);
   snapshot.set(await store.snapshot());
-  expect(() => encodeSnapshotFile(snapshot, [])).toThrow(
+  expect(() => encodeSnapshotFile(snapshot, {})).toThrow(
     expect.objectContaining({ code: "too_large", reason: expect.stringContaining("engenho copy") }),
   );
 });

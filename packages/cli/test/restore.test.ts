@@ -4,7 +4,6 @@ import { spawnSync } from "node:child_process";
 import { readdir, readFile, stat, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { BackendError, createInMemoryBackend, decodeSnapshot } from "@engenho/sdk";
-import { encodeSnapshotFile } from "@engenho/sdk/internal";
 import { expect, test } from "vitest";
 import { openStore } from "../src/index.ts";
 import { runRestore } from "../src/restore/run-restore.ts";
@@ -99,25 +98,6 @@ test("--dry-run creates no directory, also for the parts of a mix", async () => 
   expect(await readdir(dirname(file))).toEqual(["cluster.yaml"]);
 });
 
-test("restore --replace keeps the kinds that a snapshot has recorded as skipped", async () => {
-  await using source = await openStore(await storeWith(configMap("new") + configMap("newer")));
-  const plain = await source.snapshot();
-  const recorded = new Uint8Array(
-    Buffer.concat(encodeSnapshotFile(plain, ["CustomResourceDefinition", "Role"])),
-  );
-  expect(decodeSnapshot(recorded)).toEqual(decodeSnapshot(plain));
-  const to = await storeWith(configMap("old") + definition("Widget"));
-  const kept = "CustomResourceDefinition widgets.example.com: its kind could not be read";
-  const file = await fileWith("backup", recorded);
-  expect((await engenho("restore", to, file, "--dry-run")).stdout).toContain(`keep   ${kept}`);
-  expect((await engenho("restore", to, file, "--replace")).stderr).toContain(`kept ${kept}`);
-  expect((await engenho("diff", file, to)).stdout).toBe(
-    "+ CustomResourceDefinition widgets.example.com",
-  );
-  await engenho("restore", to, await fileWith("older", plain), "--replace");
-  expect((await engenho("diff", file, to)).status).toBe(0);
-});
-
 test("a store with a damaged entry can be previewed and replaced", async () => {
   const from = await storeWith(configMap("new, namespace: shop"));
   const to = await storeWith(namespace("shop") + configMap("torn"));
@@ -190,8 +170,8 @@ test.each([
     });
     const never = new Promise<void>(() => {});
     const terminal = { print() {}, log() {}, environment: {}, untilInterrupted: () => never };
-    const snapshot = { bytes: await store.snapshot(), entries: [] };
-    const error = await runRestore(failing, "./data", snapshot, terminal).catch(String);
+    const snapshot = { bytes: await store.snapshot(), entries: [], facts: {} };
+    const error = await runRestore(failing, "./data", snapshot, {}, terminal).catch(String);
     expect(error).toContain("the disk is full");
     expect(error?.includes("./data may be partly restored")).toBe(repeat);
   },

@@ -72,15 +72,14 @@ test.skipIf(!client || !manager || problem !== undefined)(
 
     for (const flag of ["--dry-run", ""]) {
       const output = await host.run(`engenho restore systemd:pods /tmp/backup ${flag}`);
-      expect(output.match(/^warning: .*does not run again/gm), output).toHaveLength(3);
-      expect(output.match(/^warning: .*half-1.* runs even if/gm), output).toHaveLength(1);
+      expect(output.match(/^skip.* Pod .*has finished/gm), output).toHaveLength(3);
+      expect(output).not.toContain("warning");
     }
     await host.serve();
     await host.startControllers();
     await host.run("kubectl wait --for=condition=complete jobs --all --timeout=110s");
     expect(await host.run(log)).toBe("step1 step2");
     expect(await host.run("kubectl get jobs -o jsonpath='{..status.failed}'")).toBe("");
-    expect(await host.run("kubectl get pods | grep -c ContainerStatusUnknown")).toBe("3");
     await host.run("systemctl stop controllers serve");
     await host.run("engenho doctor systemd:pods");
   },

@@ -10,6 +10,7 @@ import {
   decodeSnapshot,
   encodeEnvelope,
   encodeSnapshot,
+  type SnapshotFacts,
 } from "@engenho/sdk";
 import { decodeSnapshotFile, encodeSnapshotFile } from "@engenho/sdk/internal";
 import { saveSnapshot } from "@engenho/sdk/sealed";
@@ -43,8 +44,8 @@ function replaced(bytes: Uint8Array, from: string, to: string): Buffer {
   return Buffer.from(text.replace(from, to), "latin1");
 }
 
-function fileOf(snapshot: Uint8Array, skippedKinds: readonly string[]): Uint8Array {
-  return new Uint8Array(Buffer.concat(encodeSnapshotFile(snapshot, skippedKinds)));
+function fileOf(snapshot: Uint8Array, facts: SnapshotFacts): Uint8Array {
+  return new Uint8Array(Buffer.concat(encodeSnapshotFile(snapshot, facts)));
 }
 
 const snapshotOf = (objectNames: readonly string[]): Uint8Array =>
@@ -62,7 +63,7 @@ const small = snapshotOf(["a", "b"]);
 
 test("neither adding the hash nor checking it copies the snapshot", () => {
   const snapshot = snapshotOf(Array.from({ length: 1_000 }, (_, number) => `map-${number}`));
-  const pieces = encodeSnapshotFile(snapshot, []);
+  const pieces = encodeSnapshotFile(snapshot, {});
   const copied = pieces.filter(({ buffer }) => buffer !== snapshot.buffer);
   expect(Buffer.concat(copied).length).toBeLessThan(200);
   const file = Buffer.concat(pieces);
@@ -97,15 +98,16 @@ test("after a change of any one byte, a restore refuses or restores the original
 });
 
 test("no value of a byte around the hash makes a file pass with other content", () => {
-  const file = fileOf(small, ["Role"]);
-  const original = JSON.stringify([["Role"], decodeSnapshot(small)]);
+  const noted = { scope: [{ kinds: ["Role"], namespaces: [] }, {}] };
+  const file = fileOf(small, noted);
+  const original = JSON.stringify([noted, decodeSnapshot(small)]);
   const passed = new Set<string>();
   for (let offset = 0; offset < 100; offset++) {
     for (let mask = 0; mask < 256; mask++) {
       const changed = file.with(offset, (file[offset] ?? 0) ^ mask);
       try {
-        const { bytes, skippedKinds, hash } = decodeSnapshotFile(changed);
-        if (hash !== "differs") passed.add(JSON.stringify([skippedKinds, decodeSnapshot(bytes)]));
+        const { bytes, facts, hash } = decodeSnapshotFile(changed);
+        if (hash !== "differs") passed.add(JSON.stringify([facts, decodeSnapshot(bytes)]));
       } catch (error) {
         if (!BackendError.is(error, "corrupt")) throw error;
       }
@@ -126,7 +128,7 @@ test("equal stores give equal files, which programs restore", async () => {
 
 test("standard input is checked before the target is created", async () => {
   const target = join(await temporaryDirectory(), "new");
-  const input = replaced(fileOf(small, []), "blue", "glue");
+  const input = replaced(fileOf(small, {}), "blue", "glue");
   const { status, stderr } = spawnSync(process.execPath, [bin, "restore", target, "-"], {
     input,
     encoding: "utf8",
@@ -141,7 +143,7 @@ test.each([
   ["a format", "yaml", "yawl", "configmap/b"],
   ["a reference", "default", "defiant", "configmap/b"],
 ])("the flag that a refusal names restores a file with damage in %s", async (_, from, to, left) => {
-  const file = await fileWith("backup", replaced(fileOf(small, []), from, to));
+  const file = await fileWith("backup", replaced(fileOf(small, {}), from, to));
   const target = await temporaryDirectory();
   const refusal = await engenho("restore", target, file);
   expect(refusal.status).toBe(1);
@@ -165,10 +167,10 @@ test("a dry run into memory checks a file, and names its damaged manifests", asy
     engenho("restore", "memory:", await fileWith("backup", bytes), "--dry-run");
   const broken = replaced(small, '"blue"', '"blue ');
   const naming = expect.stringContaining("the manifest of ConfigMap default/a is damaged");
-  const whole = await check(fileOf(small, []));
+  const whole = await check(fileOf(small, {}));
   expect(whole).toMatchObject({ status: 0, stderr: expect.not.stringContaining("warning") });
-  expect(await check(fileOf(broken, []))).toMatchObject({ status: 0, stderr: naming });
-  const changedLater = replaced(fileOf(small, []), '"blue"', '"blue ');
+  expect(await check(fileOf(broken, {}))).toMatchObject({ status: 0, stderr: naming });
+  const changedLater = replaced(fileOf(small, {}), '"blue"', '"blue ');
   expect(await check(changedLater)).toMatchObject({ status: 1, stderr: naming });
   expect(await check(small)).toMatchObject({
     status: 0,

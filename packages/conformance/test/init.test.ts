@@ -262,6 +262,7 @@ const namedOnly = [
   "logs",
   "mustKeep",
   "checkReadable",
+  "snapshotFacts",
   "apiResources",
   "failureSignal",
   "maxEnvelopeBytes",

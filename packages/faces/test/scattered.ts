@@ -25,6 +25,7 @@ function scatter(parts: readonly StoreBackend[]): StoreBackend {
   const placement: Placement = {
     parts,
     fingerprint: "by name",
+    names: { kinds: [], namespaces: [] },
     partOf: ({ name }: ResourceRef) =>
       parts[
         [...name].reduce((sum, letter) => sum + (letter.codePointAt(0) ?? 0), 0) % parts.length

@@ -3,7 +3,8 @@
 import * as fs from "node:fs";
 import { join } from "node:path";
 import { openStore } from "@engenho/cli";
-import type { StoreBackend } from "@engenho/sdk";
+import { createInMemoryBackend, type SnapshotFacts, type StoreBackend } from "@engenho/sdk";
+import { encodeSnapshotFile, snapshotWithFacts } from "@engenho/sdk/internal";
 import { createObjectStoreBackend } from "@engenho/sdk/object-store";
 import { fill, manifestOf, snapshotOf } from "./content.ts";
 
@@ -19,6 +20,9 @@ interface RecordedStore {
   readonly program: string;
   readonly files: Readonly<Record<string, RecordedFile>>;
   readonly snapshot: string;
+  readonly facts: SnapshotFacts;
+  /** What `engenho snapshot` writes, in base64. */
+  readonly backup: string;
 }
 
 /** Opens an address in which `ROOT` stands for the store's own directory. */
@@ -31,6 +35,11 @@ interface Recipe extends Pick<RecordedStore, "address" | "program"> {
 const recipes: Readonly<Record<string, Recipe>> = {
   directory: filled("ROOT/store"),
   "directory with a journal": filled("dir:ROOT/store?journal=true"),
+  "directory with the facts of its source": {
+    address: "ROOT/store",
+    program: "log",
+    write: restoreWithFacts,
+  },
   "store of the log template": filled("my-backend:ROOT/store.db"),
   "log that has passed a stray commit": {
     address: "my-backend:ROOT/objects",
@@ -54,7 +63,9 @@ export async function recordFileStores(
     await write(open, root, programs);
     const files = filesOf(root);
     await using store = await open(address);
-    stores[name] = { address, program, files, snapshot: await snapshotOf(store) };
+    const { bytes, facts } = await snapshotWithFacts(store);
+    const backup = Buffer.concat(encodeSnapshotFile(bytes, facts)).toString("base64");
+    stores[name] = { address, program, files, snapshot: await snapshotOf(store), facts, backup };
   }
   return stores;
 }
@@ -65,6 +76,24 @@ function filled(address: string): Recipe {
     await fill(store);
   }
   return { address, program: "log", write };
+}
+
+async function restoreWithFacts(open: Open): Promise<void> {
+  await using source = await createInMemoryBackend();
+  await fill(source);
+  await source.apply("json", manifestOf("PersistentVolumeClaim", "data"));
+  const claim = { kind: "PersistentVolumeClaim", name: "data", namespace: "shop" };
+  const facts = {
+    scope: [
+      { kinds: ["Role"], namespaces: [] },
+      { kinds: ["Event"], exceptNamespaces: ["bank"] },
+      { namespaces: ["shop"] },
+    ],
+    finished: [{ kind: "Pod", name: "a", namespace: "shop" }],
+    volumes: [{ claim, volume: "disk", isProvisioned: true }],
+  };
+  await using store = await open("ROOT/store");
+  await store.restore(await source.snapshot(), { facts });
 }
 
 /** Its ConfigMaps have moved from `rest` to `side`. `old.yaml` has the routes before that. */

@@ -9,6 +9,7 @@ import type { Sources } from "../sources.ts";
 import type { StoreParts } from "../store-parts.ts";
 import { storedDependents } from "./dependents.ts";
 import { checkReclaimPolicy } from "./doomed-volume.ts";
+import { planRebinding } from "./own-volumes.ts";
 import { repeatedWorkWarning } from "./repeated-work.ts";
 import { oncePerRestore, type RestoredEntry } from "./restored-entries.ts";
 import { checkAllocations } from "./service-allocations.ts";
@@ -47,6 +48,8 @@ export async function checkRestored(
   const isService = kind === "Service";
   // A new object has no immutable field, and a dry run of each would slow down every copy.
   if (!exists && !isService) {
+    const rebinding = await planRebinding(restored, parts);
+    if (rebinding !== undefined) return rebinding;
     const warning =
       (await lostVolumeWarning(restored, parts)) ??
       (await staleValueWarning(restored, sources, parts)) ??

@@ -3,11 +3,9 @@
 import { mappingAt } from "../objects/mapping.ts";
 import type { RestoredEntry } from "./restored-entries.ts";
 
-/**
- * The entry's status cannot tell whether the work has finished: a snapshot of a cluster holds what
- * was applied, before anything ran.
- */
-export function repeatedWorkWarning({ entry, manifest }: RestoredEntry): string | undefined {
+/** Only for a source that does not record what had finished. */
+export function repeatedWorkWarning({ entry, manifest, facts }: RestoredEntry): string | undefined {
+  if (facts.finished !== undefined) return undefined;
   const { kind } = entry.ref;
   const spec = mappingAt(manifest, "spec");
   const startsJob = kind === "Job" && spec.get("suspend") !== true;

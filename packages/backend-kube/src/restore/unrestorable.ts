@@ -10,8 +10,8 @@ import type { Sources } from "../sources.ts";
 /** Compression is slow, and a server asks for diagnostics often. */
 const verdicts = new WeakMap<StoredEntry, boolean>();
 
-/** The `warnings` of the store's diagnostics, if there are any. */
-export function restoreWarnings(sources: Sources): { readonly warnings?: readonly string[] } {
+/** The `warnings` of the store's diagnostics, if there are any. Each also spoils a backup. */
+export function restoreWarnings(sources: Sources): Readonly<Record<string, readonly string[]>> {
   const warnings = sources.all.flatMap(versionWarnings);
   for (const { kind, objects } of sources.all) {
     for (const { ref, content } of objects) {
@@ -25,7 +25,7 @@ export function restoreWarnings(sources: Sources): { readonly warnings?: readonl
       );
     }
   }
-  return warnings.length === 0 ? {} : { warnings };
+  return warnings.length === 0 ? {} : { warnings, backupProblems: warnings };
 }
 
 /** One warning for a kind, if an upgrade has dropped a version that its manifests use. */

@@ -60,7 +60,7 @@ export async function openMix(
 async function prepareRestore(
   parts: Parts,
   coordinator: Coordinator,
-  { snapshot, record, isReplacing, checkCount }: NonNullable<OpenPurpose["restore"]>,
+  { snapshot, options, record, isReplacing, checkCount }: NonNullable<OpenPurpose["restore"]>,
   isDryRun: boolean,
 ): Promise<Decision> {
   const check = async ({ layout, matches, hasMisplaced }: Decision): Promise<void> => {
@@ -68,7 +68,7 @@ async function prepareRestore(
     const counts = parts.all.map(({ store }) => store.diagnostics().counts);
     checkCount(counts.reduce((sum, { resources, damaged }) => sum + resources + damaged, 0));
     if (hasMisplaced || matches.some(({ fault }) => fault !== undefined))
-      await parts.assemble().store.checkRestore(snapshot);
+      await parts.assemble().store.checkRestore(snapshot, options);
   };
   const action = isReplacing ? "restore" : "write";
   const decision = await coordinator.run({ action, isCheck: true, check });

@@ -8,10 +8,11 @@ import {
   referenceKey,
   type ResourceRef,
   type SnapshotEntry,
+  type SnapshotFacts,
   type StoreBackend,
   writeJson,
 } from "@engenho/sdk";
-import { checkKept } from "@engenho/sdk/internal";
+import { checkKept, isInScope, unseenReason } from "@engenho/sdk/internal";
 import { definitionOf, referenceKind } from "../kinds/definitions.ts";
 import { defaultNamespace } from "../stores/open-options.ts";
 import { cancelDeletion, manifestOf } from "./cancel-deletion.ts";
@@ -19,11 +20,7 @@ import { readTarget, type TargetContent } from "./read-target.ts";
 
 export interface RestoreSource {
   readonly entries: readonly SnapshotEntry[];
-  /**
-   * Kinds that could not be read from the source. Their absence from `entries` is no reason to
-   * delete anything.
-   */
-  readonly skippedKinds?: readonly string[];
+  readonly facts: SnapshotFacts;
 }
 
 export interface RestorePlan {
@@ -31,7 +28,9 @@ export interface RestorePlan {
   readonly current: TargetContent;
   /** The snapshot's entries, under the references that the store will give them. */
   readonly wanted: readonly SnapshotEntry[];
-  /** Resources that the snapshot lacks and that will stay in the store. */
+  /** The stored resources that the snapshot lacks. */
+  readonly missing: readonly ResourceRef[];
+  /** Those of them that will stay in the store. */
   readonly kept: readonly KeptResource[];
   /** The kept resources that the store would delete unless they are added to the snapshot. */
   readonly carriedOver: readonly SnapshotEntry[];
@@ -42,12 +41,11 @@ export interface RestorePlan {
  * itself, because it also knows other people's objects. For every other store, and for objects in
  * another part of a mix, it is checked here.
  *
- * @throws BackendError if the store does not accept the kind, name or namespace of an entry, or if
- *   resources of a skipped kind might be lost.
+ * @throws BackendError if the store does not accept the kind, name or namespace of an entry.
  */
 export async function planRestore(
   store: StoreBackend,
-  { entries, skippedKinds = [] }: RestoreSource,
+  { entries, facts }: RestoreSource,
 ): Promise<RestorePlan> {
   const wanted = withFullReferences(store, entries);
   let staying = wanted.map(({ ref }) => ref);
@@ -58,17 +56,11 @@ export async function planRestore(
     ...staying.map(({ kind }) => kind),
   ]);
   const current = await readTarget(store, [...kinds]);
-  if (skippedKinds.length > 0 && !current.isExact) {
-    const problem =
-      "the target cannot be read in full, so its resources of the skipped kinds cannot be kept";
-    const fix = "run engenho doctor on it, or copy to an empty store";
-    throw new BackendError("conflict", `${problem}: ${fix}`, { outcome: "none" });
-  }
   const missing = current.entries.filter(({ ref }) => !stayingKeys.has(referenceKey(ref)));
-  const isSkipped = ({ kind }: ResourceRef): boolean => skippedKinds.includes(kind);
+  const isUnseen = (ref: ResourceRef): boolean => !isInScope(facts.scope, ref);
   const missingRefs = missing.map(({ ref }) => ref);
-  const removing = missingRefs.filter((ref) => !isSkipped(ref));
-  staying = staying.concat(missingRefs.filter(isSkipped));
+  const removing = missingRefs.filter((ref) => !isUnseen(ref));
+  staying = staying.concat(missingRefs.filter(isUnseen));
 
   const kept = checkKept((await store.wouldKeep?.({ removing, staying, writing: wanted })) ?? []);
   const keptKeys = new Set(kept.map(({ ref }) => referenceKey(ref)));
@@ -78,17 +70,16 @@ export async function planRestore(
     const { ref } = entry;
     if (keptKeys.has(referenceKey(ref))) continue;
     const content = findContent(entry);
-    if (content !== undefined) {
+    if (isUnseen(ref)) {
+      kept.push({ ref, reason: unseenReason });
+    } else if (content !== undefined) {
       const active = cancelDeletion(entry);
       const note = active === undefined ? "" : "; its unfinished deletion is cancelled";
       kept.push({ ref, reason: `it still holds ${formatReference(content)}${note}` });
       carriedOver.push(active ?? entry);
-    } else if (isSkipped(ref)) {
-      kept.push({ ref, reason: "its kind could not be read from the source" });
-      carriedOver.push(entry);
     }
   }
-  return { current, wanted, kept, carriedOver };
+  return { current, wanted, missing: missingRefs, kept, carriedOver };
 }
 
 function withFullReferences(

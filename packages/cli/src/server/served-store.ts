@@ -1,8 +1,15 @@
 /** Reads a whole store through the `/engenho/v1` routes of a running `engenho serve`. */
 
 import type { KubeApi } from "@engenho/kube-face";
-import { BackendError, type Capabilities, type Diagnostics } from "@engenho/sdk";
-import type { Readiness, StoreReader } from "../stores/store-reader.ts";
+import {
+  BackendError,
+  type Capabilities,
+  decodeSnapshot,
+  type Diagnostics,
+  type SnapshotFacts,
+} from "@engenho/sdk";
+import { decodeSnapshotFile, scopeOfSkippedKinds } from "@engenho/sdk/internal";
+import { diagnosticLines, type Readiness, type StoreReader } from "../stores/store-reader.ts";
 
 interface Description {
   readonly capabilities: Capabilities;
@@ -56,10 +63,22 @@ export async function readServedStore(fetch: KubeApi["fetch"]): Promise<ServedSt
     serverProblem: () => readinessProblem(fetch),
     capabilities: description.capabilities,
     diagnostics: () => description.diagnostics,
-    snapshot: () => get("snapshot"),
+    async snapshot({ onFacts } = {}) {
+      const { bytes, facts } = decodeSnapshotFile(await get("snapshot"));
+      onFacts?.({ ...scopeInDiagnostics(bytes, description.diagnostics), ...facts });
+      return bytes;
+    },
     ...(description.hasLive && { live }),
     [Symbol.asyncDispose]: async () => {},
   };
+}
+
+/** A server of a release without facts shows only there that it is confined. */
+function scopeInDiagnostics(snapshot: Uint8Array, diagnostics: Diagnostics): SnapshotFacts {
+  const skippedKinds = diagnosticLines(diagnostics, "skippedKinds");
+  if (skippedKinds.length === 0) return {};
+  const refs = decodeSnapshot(snapshot).map(({ ref }) => ref);
+  return { scope: scopeOfSkippedKinds(skippedKinds, refs) ?? [] };
 }
 
 async function readinessProblem(fetch: KubeApi["fetch"]): Promise<string | undefined> {

@@ -3,9 +3,11 @@
 import {
   BackendError,
   createInMemoryBackend,
+  type RestoreOptions,
   type StoreBackend,
   type StoreLocation,
 } from "@engenho/sdk";
+import { withFacts } from "@engenho/sdk/internal";
 import type { ReadManifest } from "../files/read-files.ts";
 import type { MixRecord } from "../mix/record.ts";
 import type { PluginSources } from "./plugins.ts";
@@ -45,6 +47,7 @@ export interface OpenPurpose {
   readonly isProgram?: boolean;
   readonly restore?: {
     readonly snapshot: Uint8Array;
+    readonly options: RestoreOptions;
     /** The mix record that came with the snapshot of a single part. */
     readonly record: MixRecord | undefined;
     readonly isReplacing: boolean;
@@ -69,12 +72,8 @@ export async function openLocation(
 ): Promise<StoreBackend> {
   try {
     const readOnly = mode === "read" || mode === "preview";
-    return await location.open({
-      create: mode === "create",
-      readOnly,
-      defaultNamespace,
-      onProgress,
-    });
+    const create = mode === "create";
+    return withFacts(await location.open({ create, readOnly, defaultNamespace, onProgress }));
   } catch (error) {
     if (mode !== "preview" || !BackendError.is(error, "not_found")) throw error;
     return emptyStandIn();

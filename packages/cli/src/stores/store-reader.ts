@@ -10,7 +10,12 @@ import {
   type ResourceRef,
   type StoreBackend,
 } from "@engenho/sdk";
-import { convertDiagnostics, linesOfField } from "@engenho/sdk/internal";
+import {
+  convertDiagnostics,
+  linesOfField,
+  type SnapshotWithFacts,
+  snapshotWithFacts,
+} from "@engenho/sdk/internal";
 
 export type Readiness = Pick<LiveState, "ready" | "reason">;
 
@@ -40,7 +45,14 @@ export async function readinessOf(
  */
 export function diagnosticLines(
   diagnostics: Diagnostics,
-  field: "problems" | "routeProblems" | "skippedKinds" | "unchecked" | "unreadable" | "warnings",
+  field:
+    | "backupProblems"
+    | "problems"
+    | "routeProblems"
+    | "skippedKinds"
+    | "unchecked"
+    | "unreadable"
+    | "warnings",
 ): readonly string[] {
   const lines = linesOfField(diagnostics, field);
   return field === "warnings" ? [...lines, ...convertDiagnostics(diagnostics).leftOut] : lines;
@@ -52,8 +64,8 @@ export function missingSnapshots(store: StoreReader): string | undefined {
   return "this mix has no snapshots, because its parts cannot be read at one instant: back up each part at its own address";
 }
 
-export async function snapshotOf(store: StoreReader, address: string): Promise<Uint8Array> {
+export async function snapshotOf(store: StoreReader, address: string): Promise<SnapshotWithFacts> {
   const problem = missingSnapshots(store);
   if (problem !== undefined) throw new BackendError("unsupported", `${address}: ${problem}`);
-  return store.snapshot();
+  return snapshotWithFacts(store);
 }

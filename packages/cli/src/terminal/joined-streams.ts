@@ -1,7 +1,7 @@
 /** Keeps messages out of a result that goes to the same place as standard error. */
 
 import { fstatSync } from "node:fs";
-import { SilentFindings, type Terminal } from "../command.ts";
+import { Findings, SilentFindings, type Terminal } from "../command.ts";
 
 /** nohup, `2>&1` and systemd's `StandardOutput=` send both streams to one file or pipe. */
 export function areStreamsJoined(): boolean {
@@ -16,7 +16,7 @@ export function areStreamsJoined(): boolean {
  * Prints nothing unless the work fails. Every line that the work logs counts as a warning, so that
  * a new warning cannot get lost because its author did not know of this function.
  *
- * @throws SilentFindings after the work has finished, if it had a warning.
+ * @throws SilentFindings after the work has finished, if it had a warning or findings.
  */
 export async function withoutMessages(
   terminal: Terminal,
@@ -28,6 +28,7 @@ export async function withoutMessages(
   try {
     await work({ ...terminal, log, isQuiet: true });
   } catch (error) {
+    if (error instanceof Findings) throw new SilentFindings();
     // There is no result left to protect, and a warning may explain the error.
     for (const line of warnings) terminal.log(line);
     throw error;

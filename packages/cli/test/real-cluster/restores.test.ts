@@ -105,7 +105,7 @@ describe.skipIf(started === undefined)("on a real cluster", { timeout: 600_000 }
     await others("delete configmap old -n confined");
 
     const asGuest = `${address("confined", "dev")}&namespaces=confined`;
-    const warning = /warning: skipped .*Sprocket\.example\.com/;
+    const warning = /skipped the kinds .*Sprocket\.example\.com/;
     const { status, stderr } = await attempt("snapshot", asGuest, `${backup}.snapshot`);
     expect([status, stderr]).toEqual([0, expect.stringMatching(warning)]);
     const kept = "Sprocket.example.com confined/one";
@@ -180,7 +180,7 @@ describe.skipIf(started === undefined)("on a real cluster", { timeout: 600_000 }
     expect((await objectOf("service edited")).metadata.labels.v).toBe("2");
   });
 
-  test("--dry-run shows what blocks a restore, and a claim that loses its volume gets a warning", async () => {
+  test("--dry-run shows what blocks a restore, and a claim gets the volume that it has released", async () => {
     const store = address("blocked");
     const service = (name: string): string =>
       manifest(
@@ -221,12 +221,11 @@ describe.skipIf(started === undefined)("on a real cluster", { timeout: 600_000 }
     });
     expect(await attempt("restore", store, backup, "--replace")).toMatchObject(blocked);
     await engenho("delete", "service/renamed", "--store", store);
-    const warning =
-      /warning: PersistentVolumeClaim default\/data: .*: kubectl (patch pv disk -p '.*')/;
-    expect(await engenho("restore", store, backup, "--dry-run")).toMatch(warning);
-    const [, advice = ""] = warning.exec(await engenho("restore", store, backup)) ?? [];
-    await others(advice.replaceAll("'", ""));
-    await others("wait --for jsonpath={.spec.volumeName}=disk pvc data --timeout 2m");
+    expect(await engenho("restore", store, backup, "--dry-run")).not.toContain("warning");
+    await others("wait --for jsonpath={.status.phase}=Released pv disk --timeout 2m");
+    expect(await engenho("restore", store, backup)).not.toContain("warning");
+    await others("wait --for jsonpath={.status.phase}=Bound pvc data --timeout 2m");
+    expect((await objectOf("pvc data")).spec.volumeName).toBe("disk");
   });
 
   test("a copy over another user's Namespace writes nothing, unless the address says adopt", async () => {

@@ -4,7 +4,7 @@
  */
 
 import { BackendError, type StoreBackend } from "@engenho/sdk";
-import { convertDiagnostics } from "@engenho/sdk/internal";
+import { convertDiagnostics, snapshotWithFacts, withFactsNoted } from "@engenho/sdk/internal";
 import { errorPage, jsonPage, type Page, type PageRequest } from "./page.ts";
 
 const snapshotPath = "/engenho/v1/snapshot";
@@ -35,8 +35,10 @@ async function answer(
     const reason = "without TLS, other host names are refused: use localhost or 127.0.0.1";
     return errorPage(403, new BackendError("permission_denied", reason));
   }
-  if (path === snapshotPath)
-    return { code: 200, contentType: "application/octet-stream", body: await store.snapshot() };
+  if (path === snapshotPath) {
+    const body = withFactsNoted(await snapshotWithFacts(store));
+    return { code: 200, contentType: "application/octet-stream", body };
+  }
   return jsonPage(200, {
     name: store.name,
     protocol: "etcd",

@@ -40,6 +40,7 @@ export function joinDiagnostics(
     damaged,
     ...joinLines(parts, "unreadable"),
     ...joinLines(parts, "warnings"),
+    ...joinLines(parts, "backupProblems"),
     ...joinLines(parts, "unchecked"),
     ...joinLines(parts, "problems"),
     ...(skippedKinds.size > 0 && { skippedKinds: [...skippedKinds] }),

@@ -2,6 +2,7 @@
 
 import { createHash } from "node:crypto";
 import type { ResourceRef, StoreBackend } from "@engenho/sdk";
+import type { Place } from "@engenho/sdk/internal";
 
 /** Sends some kinds or namespaces to one backend. */
 export interface Route {
@@ -25,8 +26,10 @@ export interface Placement {
   readonly parts: readonly StoreBackend[];
   /** Identifies the routes. Cursors include it, so a cursor from other routes is recognised. */
   readonly fingerprint: string;
+  /** The kinds and namespaces that the routes name. */
+  readonly names: { readonly kinds: readonly string[]; readonly namespaces: readonly string[] };
   /** The part that stores a resource. */
-  partOf(ref: ResourceRef): StoreBackend;
+  partOf(ref: Place | ResourceRef): StoreBackend;
   /** The parts that can store resources of a kind, in one namespace if it is given. */
   partsOf(kind: string, namespace?: string): readonly StoreBackend[];
 }
@@ -72,6 +75,10 @@ export class Routing implements Placement {
       throw new TypeError(`${subject} is never reached: ${reason}`);
     }
     this.fingerprint = this.#fingerprint();
+  }
+
+  get names(): Placement["names"] {
+    return { kinds: this.namedKinds, namespaces: this.namedNamespaces };
   }
 
   partOf(ref: { readonly kind: string; readonly namespace?: string | undefined }): StoreBackend {

@@ -4,7 +4,7 @@
  */
 
 import type { StoreBackend } from "@engenho/sdk";
-import { convertDiagnostics } from "@engenho/sdk/internal";
+import { convertDiagnostics, snapshotWithFacts, withFactsNoted } from "@engenho/sdk/internal";
 import type { JsonObject } from "../values/json.ts";
 import { badRequest, notAllowed, unknownPath } from "./api-error.ts";
 import { type ApiRequest, type ApiResponse, jsonResponse } from "./exchange.ts";
@@ -17,8 +17,10 @@ export async function handleStoreRoute(
 ): Promise<ApiResponse> {
   if (method !== "GET") throw notAllowed();
   switch (path.slice(storeRoutes.length)) {
-    case "snapshot":
-      return { code: 200, body: await backend.snapshot(), contentType: "application/octet-stream" };
+    case "snapshot": {
+      const body = withFactsNoted(await snapshotWithFacts(backend));
+      return { code: 200, body, contentType: "application/octet-stream" };
+    }
     case "diagnostics": {
       const report: unknown = {
         name: backend.name,

@@ -4,7 +4,7 @@
  */
 
 import type { ApiResource } from "@engenho/sdk";
-import { isEtcdRecordKind, mixRecordKind } from "@engenho/sdk/internal";
+import { factsRecordRef, isEtcdRecordKind, mixRecordKind } from "@engenho/sdk/internal";
 import { isObject, type JsonObject } from "../values/json.ts";
 import { at, listAt, objectAt, textAt } from "../values/read.ts";
 import { isEstablished, nameConflictOf } from "./established.ts";
@@ -28,7 +28,8 @@ export function declaredKinds(definition: JsonObject): readonly Kind[] {
   if (group === undefined || plural === undefined || kind === undefined) return [];
   // A definition must not expose engenho's own records, or take them along when it is deleted.
   const stored = `${kind}.${group}`;
-  if (isEtcdRecordKind(stored) || stored === mixRecordKind) return [];
+  if (isEtcdRecordKind(stored) || stored === mixRecordKind || stored === factsRecordRef.kind)
+    return [];
   const spec = objectAt(definition, "spec");
   const hasConflict = nameConflictOf(definition) !== undefined;
   const accepted = hasConflict ? at(definition, "status", "acceptedNames") : spec["names"];

@@ -36,6 +36,7 @@ const members: Record<keyof Driver, "required" | "optional" | "value"> = {
   remove: "required",
   close: "required",
   check: "optional",
+  snapshotFacts: "optional",
   replaceAll: "optional",
   restoreOrder: "optional",
   earlyRestoreOrder: "optional",

@@ -10,6 +10,8 @@ import { readWireReference, wireReference } from "./wire-reference.ts";
 import { snapshotCutShort } from "./snapshot-reader.ts";
 
 export interface SnapshotNotes {
+  /** The snapshot's facts, as JSON. */
+  readonly facts?: string | undefined;
   /** The kinds that could not be read from the source. */
   readonly skippedKinds?: readonly string[] | undefined;
   /** The file's SHA-256. */
@@ -24,7 +26,7 @@ export interface SnapshotNotes {
  */
 export function withNotes(
   snapshot: Uint8Array,
-  { hash, skippedKinds = [] }: SnapshotNotes,
+  { hash, facts, skippedKinds = [] }: SnapshotNotes,
 ): readonly [start: Uint8Array, rest: Uint8Array] {
   const reader = atFirstReference(snapshot);
   if (reader === undefined) return [snapshot, new Uint8Array()];
@@ -33,6 +35,7 @@ export function withNotes(
   const ref = {
     ...(hash !== undefined && { hash }),
     ...(wireReference(readWireReference(reader)) as object),
+    ...(facts !== undefined && { facts }),
     ...(skippedKinds.length > 0 && { skippedKinds }),
   };
   const encoded = encodeUpToBytes([ref, bytesHere], 0).subarray(1, -1);
@@ -49,7 +52,9 @@ export function notesOf(snapshot: Uint8Array): SnapshotNotes {
   const reader = atFirstReference(snapshot);
   const skippedKinds: string[] = [];
   let hash: Uint8Array | undefined;
+  let facts: string | undefined;
   reader?.readMap("ref", (key) => {
+    if (key === "facts") return void (facts = reader.readText(key));
     if (key === "skippedKinds")
       return reader.readArray(key, () => void skippedKinds.push(reader.readText("a skipped kind")));
     if (key !== "hash") return reader.skipValue();
@@ -57,7 +62,7 @@ export function notesOf(snapshot: Uint8Array): SnapshotNotes {
     if (start === -1) reader.skipValue();
     hash = snapshot.subarray(start === -1 ? reader.offset : start, reader.offset);
   });
-  return { skippedKinds, hash };
+  return { facts, skippedKinds, hash };
 }
 
 function atFirstReference(snapshot: Uint8Array): CborReader | undefined {

@@ -2,6 +2,7 @@
 
 export * from "./backend-error.ts";
 export * from "./capabilities.ts";
+export * from "./facts.ts";
 export * from "./live-state.ts";
 export * from "./logs.ts";
 export * from "./managed.ts";

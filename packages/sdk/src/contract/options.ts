@@ -1,5 +1,6 @@
 /** The options of each operation. */
 
+import type { SnapshotFacts } from "./facts.ts";
 import type { Cursor, ResourceRef, Revision } from "./resource.ts";
 
 /** Options for operations that only read. */
@@ -17,8 +18,29 @@ export interface LiveOptions extends ReadOptions {
   readonly statusOnly?: boolean;
 }
 
+/** Options of snapshot. */
+export interface SnapshotOptions extends ReadOptions {
+  /**
+   * Called once, before the snapshot is returned, with what its bytes do not say. Pass the facts to
+   * `restore`. A backend that knows none need not call it.
+   */
+  readonly onFacts?: (facts: SnapshotFacts) => void;
+}
+
 /** Options of restore. */
 export interface RestoreOptions extends ReadOptions {
+  /**
+   * What `onFacts` got with the snapshot. Default: the facts that a file of `engenho snapshot` or
+   * `saveSnapshot` has noted, and otherwise none.
+   */
+  readonly facts?: SnapshotFacts;
+  /** Also writes finished Jobs and Pods, which then run again. Default: false. */
+  readonly runFinished?: boolean;
+  /**
+   * Called before any write, for each finished Job or Pod that is left out because the store would
+   * run it. What the store has under that name stays.
+   */
+  readonly onSkipped?: (ref: ResourceRef) => void;
   /**
    * Set to false if you will not modify the snapshot's bytes until the restore settles. The backend
    * can then skip a synchronous copy, which blocks the event loop for a large snapshot. Default:
@@ -26,9 +48,9 @@ export interface RestoreOptions extends ReadOptions {
    */
   readonly copy?: boolean;
   /**
-   * Called for each resource that the snapshot lacks but the restore keeps, because the system
-   * would delete other objects with it: for example, a Namespace in a cluster that still holds
-   * objects. The restore still succeeds.
+   * Called for each resource that the snapshot lacks but the restore keeps. It is outside the scope
+   * in `facts`, or the system would delete other objects with it: for example, a Namespace in a
+   * cluster that still holds objects. The restore still succeeds.
    */
   readonly onKept?: (ref: ResourceRef, reason: string) => void;
   /**

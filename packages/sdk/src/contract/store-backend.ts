@@ -12,6 +12,7 @@ import type {
   LiveOptions,
   ReadOptions,
   RestoreOptions,
+  SnapshotOptions,
   WatchOptions,
   WriteOptions,
 } from "./options.ts";
@@ -114,7 +115,7 @@ export interface StoreBackend extends AsyncDisposable {
    * Returns all resources as bytes that any backend can {@link restore}. Equal states produce equal
    * bytes.
    */
-  snapshot(options?: ReadOptions): Promise<Uint8Array>;
+  snapshot(options?: SnapshotOptions): Promise<Uint8Array>;
 
   /** Replaces the store's contents with a snapshot. An invalid snapshot changes nothing. */
   restore(snapshot: Uint8Array, options?: RestoreOptions): Promise<void>;
@@ -171,7 +172,7 @@ export interface StoreBackend extends AsyncDisposable {
    * Fails as `restore` would before its first write, and otherwise returns its warnings. It changes
    * nothing. Only backends whose system checks entries have it.
    */
-  validateRestore?(snapshot: Uint8Array, options?: ReadOptions): Promise<readonly string[]>;
+  validateRestore?(snapshot: Uint8Array, options?: RestoreOptions): Promise<readonly string[]>;
 
   /** How many resources the store holds, without I/O. */
   resourceCount(): number;

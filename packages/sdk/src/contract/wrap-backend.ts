@@ -24,6 +24,9 @@ const requiredMembers: Record<RequiredMember, "value" | "method"> = {
 /** The key of the suite's private hook, which `addDriverAudit` describes. */
 export const auditDriver: unique symbol = Symbol.for("engenho.backend.auditDriver");
 
+/** Marks a backend whose `snapshot` reports facts, and whose `restore` follows them. */
+export const honoursFacts: unique symbol = Symbol.for("engenho.backend.honoursFacts");
+
 /**
  * Returns a backend that has the members of `overrides`, and forwards all others to `backend`. That
  * includes the optional methods that `backend` has, unless `overrides` sets them to undefined.
@@ -58,6 +61,9 @@ export function wrapBackend(
     wrapper[Symbol.asyncDispose] = () => wrapper.close();
   else forwardMethod(wrapper, Symbol.asyncDispose, ownerOf(Symbol.asyncDispose));
   if (auditDriver in backend) forwardValue(wrapper, auditDriver, backend);
+  // A replacement may drop the options.
+  if (honoursFacts in backend && overrides.restore === undefined)
+    forwardValue(wrapper, honoursFacts, backend);
   return wrapper;
 }
 

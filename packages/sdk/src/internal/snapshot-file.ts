@@ -2,17 +2,19 @@
 
 import { Buffer } from "node:buffer";
 import { createHash, type Hash } from "node:crypto";
+import { notedFacts, notesFor } from "../codec/noted-facts.ts";
 import { CatalogSnapshotError } from "../codec/catalog-snapshot-error.ts";
 import { joinSteps } from "../codec/cbor-writer.ts";
+import { nothingSeen } from "../codec/facts-text.ts";
 import { sealedContentOf, unseal, unverifiedPayload } from "../codec/sealed-file.ts";
 import { notesOf, withNotes } from "../codec/snapshot-notes.ts";
 import { atOnce } from "../codec/steps.ts";
-import { BackendError } from "../contract/index.ts";
+import { BackendError, type SnapshotFacts } from "../contract/index.ts";
 
 export interface SnapshotFile {
   /** The snapshot without notes, as a backend of any author expects it. It is not yet decoded. */
   readonly bytes: Uint8Array;
-  readonly skippedKinds: readonly string[];
+  readonly facts: SnapshotFacts;
   readonly hash: "matches" | "differs" | "missing";
 }
 
@@ -22,17 +24,17 @@ const hashLength = 32;
 export const maxFileBytes: number = 2 ** 31 - 1;
 
 /**
- * Adds the hash and the skipped kinds to a snapshot that has at least one entry. Returns the pieces
+ * Adds the hash and the facts to a snapshot that has at least one entry. Returns the pieces
  * of the file, which share the snapshot's memory.
  *
  * @throws BackendError `too_large` if `restore` could not read the file.
  */
 export function encodeSnapshotFile(
   snapshot: Uint8Array,
-  skippedKinds: readonly string[],
+  facts: SnapshotFacts,
 ): readonly Uint8Array[] {
   const zeros = new Uint8Array(hashLength);
-  const [start, rest] = withNotes(snapshot, { skippedKinds, hash: zeros });
+  const [start, rest] = withNotes(snapshot, { ...notesFor(facts), hash: zeros });
   if (rest.length === 0) return [start];
   if (start.length + rest.length > maxFileBytes) {
     const fix = "back the store up into a new directory with engenho copy";
@@ -55,25 +57,33 @@ export function decodeSnapshotFile(
   file: Uint8Array,
   { keepsNotes = false }: { readonly keepsNotes?: boolean } = {},
 ): SnapshotFile {
-  if (sealedContentOf(file) !== undefined) return decodeSealed(file);
-  const { skippedKinds = [], hash } = notesOf(file);
-  const hasNotes = hash !== undefined || skippedKinds.length > 0;
-  const bytes = hasNotes && !keepsNotes ? atOnce(joinSteps(withNotes(file, {}))) : file;
-  if (hash === undefined) return { bytes, skippedKinds, hash: "missing" };
-  return {
-    bytes,
-    skippedKinds,
-    hash: hashAround(file, hash).digest().equals(hash) ? "matches" : "differs",
-  };
+  const sealed = sealedContentOf(file) === undefined ? undefined : decodeSealed(file);
+  const snapshot = sealed?.payload ?? file;
+  const notes = notesOf(snapshot);
+  const hash = sealed?.hash ?? verdictOn(file, notes.hash);
+  const hasNotes = (notes.hash ?? notes.facts ?? notes.skippedKinds?.[0]) !== undefined;
+  const bytes = hasNotes && !keepsNotes ? atOnce(joinSteps(withNotes(snapshot, {}))) : snapshot;
+  try {
+    return { bytes, facts: notedFacts(snapshot, notes), hash };
+  } catch (error) {
+    // What is left of a damaged file can still be restored.
+    if (hash === "differs") return { bytes, facts: nothingSeen, hash };
+    throw error;
+  }
 }
 
-function decodeSealed(file: Uint8Array): SnapshotFile {
+function verdictOn(file: Uint8Array, hash: Uint8Array | undefined): SnapshotFile["hash"] {
+  if (hash === undefined) return "missing";
+  return hashAround(file, hash).digest().equals(hash) ? "matches" : "differs";
+}
+
+function decodeSealed(file: Uint8Array): Pick<SnapshotFile, "hash"> & { payload: Uint8Array } {
   try {
-    return { bytes: unseal("backend", file), skippedKinds: [], hash: "matches" };
+    return { payload: unseal("backend", file), hash: "matches" };
   } catch (cause) {
     if (!CatalogSnapshotError.is(cause)) throw cause;
     if (cause.kind === "bad_magic") throw new BackendError("unsupported", cause.reason, { cause });
-    return { bytes: unverifiedPayload(file), skippedKinds: [], hash: "differs" };
+    return { payload: unverifiedPayload(file), hash: "differs" };
   }
 }
 

@@ -1,5 +1,6 @@
 /** Saves a backend's snapshot to a sealed file and restores it. */
 
+import { snapshotWithFacts, withFactsNoted } from "../codec/noted-facts.ts";
 import { isBytes } from "../contract/is-bytes.ts";
 import { decodeSnapshot } from "../codec/index.ts";
 import {
@@ -7,7 +8,12 @@ import {
   type CatalogSnapshotErrorKind,
 } from "../codec/catalog-snapshot-error.ts";
 import { seal, unseal } from "../codec/sealed-file.ts";
-import { BackendError, type ReadOptions, type StoreBackend } from "../contract/index.ts";
+import {
+  BackendError,
+  type ReadOptions,
+  type RestoreOptions,
+  type StoreBackend,
+} from "../contract/index.ts";
 import { checkPath } from "../files/check-arguments.ts";
 import { checkBackend } from "./check-arguments.ts";
 import { withPathInErrors } from "./file-error.ts";
@@ -15,7 +21,7 @@ import { readFileWhole } from "./read-file-whole.ts";
 import { saveFile } from "./save-file.ts";
 
 /**
- * Saves a snapshot of a backend to a sealed file, atomically and durably.
+ * Saves a snapshot of a backend, with its facts, to a sealed file, atomically and durably.
  *
  * Missing directories are created. A new file is readable only by its owner; a replaced file keeps
  * its permissions. A symbolic link is replaced, not followed. Concurrent saves to one path may
@@ -36,10 +42,15 @@ export async function saveSnapshot(
 ): Promise<void> {
   checkBackend(backend);
   checkPath(path);
-  const snapshot = await backend.snapshot(options);
+  const { bytes, facts } = await snapshotWithFacts(backend, options);
   await withPathInErrors(path, async () => {
-    checkSnapshot(snapshot, "encode", `${backend.name} returned an invalid snapshot`);
-    await saveFile(path, seal("backend", snapshot));
+    checkSnapshot(bytes, "encode", `${backend.name} returned an invalid snapshot`);
+    // Such a file has no place for the scope, and would empty every store.
+    if (facts.scope !== undefined && decodeSnapshot(bytes).length === 0) {
+      const reason = `${backend.name} has no resources where it may look: check its namespaces`;
+      throw new CatalogSnapshotError("encode", reason);
+    }
+    await saveFile(path, seal("backend", withFactsNoted({ bytes, facts })));
   });
 }
 
@@ -57,7 +68,7 @@ export async function saveSnapshot(
 export async function loadSnapshot(
   backend: StoreBackend,
   path: string,
-  options: ReadOptions = {},
+  options: RestoreOptions = {},
 ): Promise<void> {
   checkBackend(backend);
   checkPath(path);

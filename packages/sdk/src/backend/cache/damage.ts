@@ -11,6 +11,15 @@ export const deniedAdvice = "correct its owner or mode, and restart any server o
 export const duplicateReason =
   "several files hold this resource; move all but one out of the store, and restart any server of it";
 
+/** So has this one, because no write goes through a link. */
+export const linkReason =
+  "it is a symbolic link, which the store does not follow; move or mount its target in its place, and restart any server of this store";
+
+/** Whether the usual advice, an apply or a delete, must not be added to this reason. */
+export function hasOwnAdvice(reason: string): boolean {
+  return reason.endsWith(duplicateReason) || reason.endsWith(linkReason);
+}
+
 /** The corrupt entries of a store. Writing or deleting the resource clears its entry. */
 export class Damage {
   #entries: readonly DamagedEntry[] = [];

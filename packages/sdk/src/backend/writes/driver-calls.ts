@@ -1,6 +1,6 @@
 /** What writes and restores have in common when they call the driver. */
 
-import { BackendError } from "../../contract/index.ts";
+import { BackendError, type SnapshotFacts } from "../../contract/index.ts";
 import type { Entry } from "../cache/entry.ts";
 import type { Driver } from "../driver.ts";
 import { ForeignObjectError, StoreFailedError } from "../driver-errors.ts";
@@ -26,10 +26,11 @@ export async function checkEntry(
   lifecycle: Lifecycle,
   entry: Entry,
   restored?: readonly Entry[],
+  facts?: SnapshotFacts,
 ): Promise<readonly string[]> {
   const warnings: string[] = [];
   try {
-    await driver.check?.(entry, restored, (line) => void warnings.push(line));
+    await driver.check?.(entry, restored, (line) => void warnings.push(line), facts);
     return warnings;
   } catch (error) {
     const { code, reason, field, retryable } = driverFailure(lifecycle, error, "none");

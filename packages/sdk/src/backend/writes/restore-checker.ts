@@ -13,7 +13,7 @@ export class RestoreChecker {
   readonly entries: readonly Entry[];
   readonly #driver: Driver;
   readonly #lifecycle: Lifecycle;
-  readonly #onWarning: RestoreOptions["onWarning"];
+  readonly #options: RestoreOptions;
   readonly #passed = new Set<Entry>();
   readonly #reported = new Set<string>();
 
@@ -21,18 +21,22 @@ export class RestoreChecker {
     entries: readonly Entry[],
     driver: Driver,
     lifecycle: Lifecycle,
-    onWarning: RestoreOptions["onWarning"],
+    options: RestoreOptions,
   ) {
     this.entries = entries;
     this.#driver = driver;
     this.#lifecycle = lifecycle;
-    this.#onWarning = onWarning;
+    this.#options = options;
   }
 
   /** Runs `Driver.check`, unless the entry has passed it. */
   async check(entry: Entry): Promise<void> {
     if (this.#passed.has(entry)) return;
-    this.warn(entry.ref, await checkEntry(this.#driver, this.#lifecycle, entry, this.entries));
+    const { facts } = this.#options;
+    this.warn(
+      entry.ref,
+      await checkEntry(this.#driver, this.#lifecycle, entry, this.entries, facts),
+    );
     this.#passed.add(entry);
   }
 
@@ -40,7 +44,7 @@ export class RestoreChecker {
   warn(ref: ResourceRef, warnings: readonly string[]): void {
     for (const warning of warningsOf(warnings).warnings ?? []) {
       const line = `${formatReference(ref)}: ${warning}`;
-      if (!this.#reported.has(line)) this.#onWarning?.(line);
+      if (!this.#reported.has(line)) this.#options.onWarning?.(line);
       this.#reported.add(line);
     }
   }

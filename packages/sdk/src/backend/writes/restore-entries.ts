@@ -8,12 +8,15 @@ import type { TimeSlices } from "../async/time-slices.ts";
 import type { WriteTicket } from "./await-write.ts";
 import type { Driver } from "../driver.ts";
 import { StoreFailedError } from "../driver-errors.ts";
+import { isFactsRecord } from "../facts/facts-record.ts";
+import { unseenReason } from "../facts/plan-facts.ts";
 import type { Entry } from "../cache/entry.ts";
 import type { CacheUpdater } from "../changes/cache-updater.ts";
 import { expiringAmong, expiringError } from "./expiring-entries.ts";
 import { Failures } from "./failures.ts";
 import { isPending, type PendingDeletes } from "./pending-deletes.ts";
 import type { RestoreChecker } from "./restore-checker.ts";
+import type { RestorePlan } from "./restore-plan.ts";
 import { inRemovalOrder, inWriteOrder, type Put } from "./restore-order.ts";
 import type { StoreState } from "../store-state.ts";
 import { checkKept } from "../driver-results.ts";
@@ -36,18 +39,19 @@ export interface RestoreParts {
 
 /**
  * Puts every entry that differs, is indeterminate or is expiring, in the driver's order. Then
- * removes all other resources, in reverse order. One failed entry does not stop the others. Nothing
- * is removed unless every put succeeded, because the old resources may be the only copy.
+ * removes the others that the source could see, in reverse order. One failed entry does not stop
+ * the others. Nothing is removed unless every put succeeded, because the old resources may be the
+ * only copy.
  *
  * Stops at once if the store fails or is unreachable, or the caller aborts. Running it again
  * continues where it stopped.
  */
 export async function restoreEntries(
-  entries: readonly Entry[],
+  plan: RestorePlan,
   ticket: WriteTicket,
   parts: RestoreParts,
 ): Promise<void> {
-  await new EntryRestore(ticket, parts).run(entries);
+  await new EntryRestore(ticket, parts).run(plan);
 }
 
 class EntryRestore {
@@ -61,16 +65,30 @@ class EntryRestore {
     this.#parts = parts;
   }
 
-  async run(entries: readonly Entry[]): Promise<void> {
-    const { driver, state } = this.#parts;
+  async run(plan: RestorePlan): Promise<void> {
+    const { driver, state, onKept } = this.#parts;
+    const { entries } = plan;
     try {
       // A new resource may be meant to end soon, as a Job is, so only older ones can expire.
       const older = driver.isExpiring && entries.filter(({ ref }) => state.cache.get(ref));
+      // The record goes first, so that an interrupted copy never passes for a whole store.
+      const record = entries.find(({ ref }) => isFactsRecord(ref));
+      if (record !== undefined) await this.#put({ entry: record, isEarly: false }, entries);
+      this.#throwIfFailed("the source's facts could not be written");
       await this.#byRank(inWriteOrder(entries, driver), (put) => this.#put(put, entries));
       this.#throwIfFailed("some resources could not be written, so none were removed");
       const present = await state.references();
-      const references = await state.slices.run(referencesToRemove(entries, present));
-      await this.#removeAll(references, entries);
+      const lacking = await state.slices.run(referencesToRemove(entries, present));
+      const {
+        removing = [],
+        unseen = [],
+        skipped = [],
+      } = Object.groupBy(lacking, (ref) => {
+        if (plan.isSkipped(ref)) return "skipped";
+        return plan.isUnseen(ref) ? "unseen" : "removing";
+      });
+      for (const ref of unseen) onKept?.(ref, unseenReason);
+      await this.#removeAll(removing, [...unseen, ...skipped], entries);
       this.#throwIfFailed("some resources could not be removed");
       const expiring = await expiringAmong(older ?? [], entries, driver);
       if (expiring.length > 0) throw expiringError(expiring);
@@ -83,7 +101,11 @@ class EntryRestore {
   }
 
   /** Removes in reverse restore order, except what the driver says must be kept. */
-  async #removeAll(references: readonly ResourceRef[], entries: readonly Entry[]): Promise<void> {
+  async #removeAll(
+    references: readonly ResourceRef[],
+    untouched: readonly ResourceRef[],
+    entries: readonly Entry[],
+  ): Promise<void> {
     const { driver, onKept } = this.#parts;
     const keptKeys = new Set<string>();
     const isLeaving = (ref: ResourceRef): boolean =>
@@ -92,7 +114,7 @@ class EntryRestore {
       // The check comes as late as possible, because other clients may add objects at any time.
       if (driver.mustKeep !== undefined && rank.length > 0) {
         const keptEarlier = references.filter((ref) => !isLeaving(ref));
-        const staying = [...entries.map(({ ref }) => ref), ...keptEarlier];
+        const staying = [...entries.map(({ ref }) => ref), ...untouched, ...keptEarlier];
         const plan = { removing: references.filter(isLeaving), staying };
         for (const { ref, reason } of checkKept(await driver.mustKeep(rank, plan, undefined))) {
           keptKeys.add(referenceKey(ref));

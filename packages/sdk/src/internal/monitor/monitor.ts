@@ -1,7 +1,7 @@
 /** What the operator of a face sees: health checks, metrics and log lines. */
 
 import { SharedCall } from "../../backend/async/shared-call.ts";
-import { deniedAdvice, duplicateReason } from "../../backend/cache/damage.ts";
+import { deniedAdvice, hasOwnAdvice } from "../../backend/cache/damage.ts";
 import { type Clock, systemClock } from "../../backend/index.ts";
 import { BackendError, type Diagnostics, type StoreBackend } from "../../contract/index.ts";
 import { visible } from "../visible.ts";
@@ -217,7 +217,7 @@ export class Monitor {
     for (const { where } of found) this.#loggedDamage.add(where);
     for (const { where, reason, denied } of found.slice(0, maxDamagedLines)) {
       const advice = denied === true ? deniedAdvice : "apply or delete its object to repair it";
-      if (reason === duplicateReason) this.log(`warning: ${where}: ${reason}`);
+      if (hasOwnAdvice(reason)) this.log(`warning: ${where}: ${reason}`);
       else this.log(`warning: ${where} is damaged: ${reason}; ${advice}`);
     }
     if (found.length > maxDamagedLines) {
