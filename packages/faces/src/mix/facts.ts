@@ -28,6 +28,7 @@ export function optionsOfPart(
   options: RestoreOptions,
 ): RestoreOptions {
   const { scope, ...others } = options.facts ?? {};
+  if (scope === undefined) return options;
   const ownScope = scopeOf(
     [placement.names, ...namesIn(scope)],
     (place) => placement.partOf(place) !== part || isInScope(scope, place),
