@@ -86,6 +86,11 @@ export class JournalSegments {
     this.#full.shift();
   }
 
+  /** Whether the file's newest change is still to be written. */
+  isPending(path: string): boolean {
+    return this.#pending.has(path);
+  }
+
   /** Whether a replay would touch this path. */
   has(path: string): boolean {
     return this.#all().some(({ paths }) => paths.has(path));

@@ -94,6 +94,11 @@ export class Journal {
     return { pending, pendingBytes, problem };
   }
 
+  /** Whether the file's newest change is still to be written. */
+  isPending(path: string): boolean {
+    return this.#segments.isPending(path);
+  }
+
   /**
    * Resolves when the change is durable. Two changes to one file must not be in flight together.
    */
