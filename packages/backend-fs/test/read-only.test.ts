@@ -1,7 +1,7 @@
 /** A read-only store works while another process has it open, and changes nothing. */
 
 import { execFileSync } from "node:child_process";
-import { lstatSync, mkdirSync, readdirSync, writeFileSync } from "node:fs";
+import { cpSync, lstatSync, mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { StoreBackend } from "@engenho/sdk";
 import { expect, onTestFinished, test } from "vitest";
@@ -85,21 +85,35 @@ test("reports corrupt files and serves the rest", async () => {
   expect((await reader.get(podRef("b"), "yaml")).body).toEqual(podManifest("b"));
 });
 
-test("reports a committed but unfinished restore", async () => {
+test("refuses a store that is half restored", async () => {
   const root = makeDirectory();
   await (await open(root)).close();
   mkdirSync(join(root, "_restore"));
   writeFileSync(join(root, "_restore/intent.json"), '{"version":1,"put":[],"remove":[]}');
-  expect((await inspect(root)).diagnostics()["restoreUnderWay"]).toBe(true);
+  expect(await failureOf(openFsReadOnly({ root }))).toMatchObject({ code: "unavailable" });
+  await (await open(root)).close();
+  expect((await inspect(root)).resourceCount()).toBe(0);
 });
 
-test("reports a journal with writes that may not be in their files", async () => {
-  const root = makeDirectory();
-  await (await open(root)).close();
-  expect((await inspect(root)).diagnostics()["journalUnderWay"]).toBe(false);
-  mkdirSync(join(root, "_journal"));
-  writeFileSync(join(root, "_journal/1"), "");
-  expect((await inspect(root)).diagnostics()["journalUnderWay"]).toBe(true);
+test("shows the writes that are only in the journal, also after a crash", async () => {
+  const [root, crashed] = [makeDirectory(), makeDirectory()];
+  {
+    await using first = await open(root);
+    for (const name of ["changed", "deleted", "same"]) await first.apply("yaml", podManifest(name));
+  }
+  cpSync(root, crashed, { recursive: true, preserveTimestamps: true });
+  const writer = await open(root, { journal: true });
+  await writer.apply("yaml", podManifest("changed", "again"));
+  await writer.delete(podRef("deleted"));
+  const { revision } = await writer.apply("yaml", podManifest("new"));
+  cpSync(join(root, "_journal"), join(crashed, "_journal"), { recursive: true });
+  const before = listing(crashed);
+  for (const place of [root, crashed]) {
+    const reader = await inspect(place);
+    expect(await reader.snapshot()).toEqual(await writer.snapshot());
+    expect(await reader.get(podRef("new"), "yaml")).toMatchObject({ revision });
+  }
+  expect(listing(crashed)).toEqual(before);
 });
 
 test("a directory without a store is not_found", async () => {

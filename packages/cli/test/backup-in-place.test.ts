@@ -1,7 +1,7 @@
 /** A directory store is read where it lies: without the right to write, and in a git clone. */
 
 import { execFileSync, spawnSync } from "node:child_process";
-import { chmod, readFile, rm, symlink, writeFile } from "node:fs/promises";
+import { chmod, mkdir, readFile, rm, symlink, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { binFlags } from "@engenho/testbed";
 import { expect, onTestFinished, test } from "vitest";
@@ -142,11 +142,19 @@ test("a read-only mix is read, also without its lock files", async () => {
   expect(stdout).toContain("its filesystem was not checked");
 });
 
-test("a read-only directory with a journal is refused, and the advised copy has its writes", async () => {
+test("a read-only directory shows the writes in its journal", async () => {
   const [live, backup] = [await temporaryDirectory(), await temporaryDirectory()];
   await using writer = await openStore(`dir:${live}?journal=true`);
   await writer.apply("yaml", Buffer.from(configMap("late")));
   execFileSync("cp", ["-R", join(live, "_journal"), join(live, "_meta.json"), backup]);
+  makeReadOnly(backup);
+  expect(asReader("get", "cm", "-o", "name", "-s", backup).stdout).toBe("configmap/late\n");
+});
+
+test("a read-only directory that is half restored is refused, and the advised copy opens", async () => {
+  const backup = await filled(await temporaryDirectory(), configMap("late"));
+  await mkdir(join(backup, "_restore"));
+  await writeFile(join(backup, "_restore/intent.json"), '{"version":1,"put":[],"remove":[]}');
   makeReadOnly(backup);
   const advice = /cp -Rp .*/.exec(asReader("get", "cm", "-s", backup).stderr)?.[0] ?? "false";
   const cwd = await temporaryDirectory();
