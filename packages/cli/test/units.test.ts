@@ -204,6 +204,30 @@ describe.skipIf(problem !== undefined)("units", () => {
     await engenho("delete", "-f", "login.service");
   });
 
+  test("with RefuseManualStop fail their delete while they run, and hold up no other", async () => {
+    const refuses = "[Unit]\nRefuseManualStop=yes\n";
+    writeFiles({
+      "stubborn/a.service": refuses + execs + install,
+      "stubborn/idle.service": refuses + execs,
+      "stubborn/z.service": execs + install,
+    });
+    await engenho("apply", "-f", "stubborn");
+    const pid = await show("a", "MainPID");
+    const { code, output, complaint } = await engenho("delete", "-f", "stubborn");
+    expect(code).toBe(1);
+    expect(output).toMatch(/^\S+\/idle deleted\n\S+\/z deleted\n$/);
+    expect(complaint).toMatch(/a.service runs with RefuseManualStop: apply it .* without/);
+    expect([await show("a", "MainPID"), await show("a", "UnitFileState")]).toEqual([
+      pid,
+      "enabled",
+    ]);
+
+    writeFiles({ "a.service": execs + install });
+    expect(await engenho("apply", "-f", "a.service")).toMatchObject({ code: 0 });
+    expect(await engenho("delete", "-f", "a.service")).toMatchObject({ code: 0 });
+    expect(await show("a", "ActiveState")).toBe("inactive");
+  });
+
   test("that are hooks are named once in their warning", async () => {
     writeFiles({ "hook.service": `${sleeps}[Install]\nWantedBy=sleep.target\n` });
     const { complaint } = await engenho("apply", "-f", "hook.service");

@@ -8,6 +8,7 @@ import {
   type ResourceRef,
   type StoredEntry,
 } from "@engenho/sdk";
+import { checkStoppable } from "../check-stoppable.ts";
 import { checkNamespace } from "../manifest.ts";
 import { endsWithin, inBatches, OperationQueue, retryUntilAborted } from "../operations.ts";
 import type { RecordedEntry } from "../records.ts";
@@ -130,6 +131,13 @@ export class PodSupervisor implements Supervisor {
     );
     this.#drift.delete(name);
     return [...warnings, ...repaired, ...(await this.#run(tracked, "repair"))];
+  }
+
+  async checkRemoval(ref: ResourceRef): Promise<void> {
+    const { autoReload, manager } = this.#parts;
+    // The other units stop with the sandbox's, whatever their settings are.
+    if (ref.kind === "Pod" && autoReload)
+      await checkStoppable([sandboxUnitName(this.#nameOf(ref))], manager);
   }
 
   async remove(ref: ResourceRef, gracePeriodSeconds?: number): Promise<void> {

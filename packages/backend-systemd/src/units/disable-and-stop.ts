@@ -78,7 +78,7 @@ async function queueStop(name: string, { files, manager }: StopParts): Promise<b
 /**
  * The unit if it is loaded, or the loaded instances of a template that have no file of their own.
  */
-async function loadedUsers(
+export async function loadedUsers(
   name: string,
   { files, manager }: StopParts,
 ): Promise<readonly string[]> {

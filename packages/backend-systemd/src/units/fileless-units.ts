@@ -52,7 +52,7 @@ async function findForeignRun(name: string, sources: Sources): Promise<string | 
   if (units.has(templateOf(name)) || (await manager.find(name)) === undefined) return undefined;
   if (!isRunning(await manager.load(name))) return undefined;
   if (!needsNoFile(name)) {
-    // In these two cases, the store's own delete leaves a unit running.
+    // In these two cases, the store's own delete may have left the unit running.
     if (!autoReload || (await manager.property(name, "RefuseManualStop"))) return undefined;
   }
   return `${name} is active, and is not this store's`;

@@ -67,29 +67,36 @@ export const remove: Command = {
     const rank = ({ kind, query }: Selected): number =>
       kind.ordering?.deleteRank(query.name ?? "") ?? 0;
     others.sort((a, b) => rank(a) - rank(b));
-    let deleted = await deleteAll(others, terminal);
-    deleted += await deleteAll(containers, terminal);
+    const first = await deleteAll(others, terminal);
+    const second = await deleteAll(containers, terminal);
+    const deleted = first.deleted + second.deleted;
+    const refused = first.refused + second.refused;
+    if (refused > 0) throw new BackendError("conflict", `${refused} of ${total} deletes failed`);
     if (deleted < total)
       throw new BackendError("not_found", `${total - deleted} of ${total} were not found`);
   },
 };
 
-/**
- * Deletes the targets and waits until they are gone.
- *
- * @returns The number of targets that existed.
- */
-async function deleteAll(targets: readonly Selected[], terminal: Terminal): Promise<number> {
+/** How many targets were deleted, and how many the store has kept. The others did not exist. */
+interface Counts {
+  readonly deleted: number;
+  readonly refused: number;
+}
+
+/** Deletes the targets and waits until they are gone. One that is refused holds up no other. */
+async function deleteAll(targets: readonly Selected[], terminal: Terminal): Promise<Counts> {
   const label = ({ kind, query }: Selected): string => visible(nameOf(kind, query.name ?? ""));
   const onWarning = (reason: string): void => terminal.log(visible(`warning: ${reason}`));
   const deleted: Selected[] = [];
+  let refused = 0;
   for (const target of targets) {
     try {
       await target.kind.delete({ ...target.query, onWarning });
       deleted.push(target);
       terminal.print(`${label(target)} deleted`);
     } catch (error) {
-      if (!BackendError.is(error, "not_found")) throw error;
+      if (BackendError.is(error, "conflict")) refused++;
+      else if (!BackendError.is(error, "not_found")) throw error;
       terminal.log(visible(error.reason));
     }
   }
@@ -100,7 +107,7 @@ async function deleteAll(targets: readonly Selected[], terminal: Terminal): Prom
       while ((await metadataOf(target))?.deletionTimestamp) await sleep(pollIntervalMs);
     });
   }
-  return deleted.length;
+  return { deleted: deleted.length, refused };
 }
 
 /** Returns undefined if the object does not exist. */
