@@ -125,6 +125,18 @@ describe.skipIf(problem !== undefined)("a restore", () => {
     expect(await runsOf("real")).toBe(1);
   });
 
+  test.for([{}, { labels: { a: "b" } }])("starts a disabled Pod, with %j", async (metadata) => {
+    const runs = { restartPolicy: "Always", containers: [shell("exec sleep 999")] };
+    await restore(snapshotOf(["off", {}, runs]));
+    await host.untilReady("off");
+    await host.sh("systemctl disable --now default_off");
+    expect(await restore(snapshotOf(["off", metadata, runs]))).toEqual([
+      warningOf("off", "it is disabled"),
+    ]);
+    expect(await host.sh("systemctl is-enabled default_off")).toBe("enabled\n");
+    await host.untilReady("off");
+  });
+
   test("that ends after the records leaves the next open nothing to run again", async () => {
     const cut = vi.spyOn(PodSupervisor.prototype, "run").mockRejectedValue(new Error("killed"));
     await expect(restore(snapshotOf(["done", counted], ["due", awaited]))).rejects.toThrow(

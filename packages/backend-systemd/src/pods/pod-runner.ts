@@ -22,8 +22,8 @@ import type { Container } from "./spec/container.ts";
 import { type SpecChange, specChange } from "./spec-change.ts";
 
 /**
- * Why a Pod is brought up to date. Only `repair`, an apply of the unchanged manifest, undoes what
- * an administrator did to its units.
+ * Why a Pod is brought up to date. Only `repair`, which is a restore or an apply of the unchanged
+ * manifest, undoes what an administrator did to its units.
  */
 export type Occasion = "update" | "repair";
 

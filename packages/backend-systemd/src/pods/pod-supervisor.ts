@@ -111,11 +111,22 @@ export class PodSupervisor implements Supervisor {
     // If a bundler has left out the script's files, this fails before the Pod is stored.
     podScript();
     await Promise.all(renderUnits(pod).map((unit) => this.#parts.validator.validate(unit)));
-    return [...pod.warnings, ...(restored === undefined ? [] : this.#restoreWarnings(pod))];
+    if (restored === undefined) return pod.warnings;
+    const undone = [...this.#driftOf(entry.ref)].map(
+      ([unit, drift]) => `the restore repairs ${unit}: ${drift}`,
+    );
+    return [...pod.warnings, ...undone, ...this.#restoreWarnings(pod)];
+  }
+
+  hasDrifted(ref: ResourceRef): boolean {
+    return this.#driftOf(ref).size > 0;
   }
 
   async run(entry: RecordedEntry): Promise<readonly string[]> {
-    if (entry.ref.kind === "Pod") return await this.#run(this.#track(entry), "update");
+    if (entry.ref.kind === "Pod") {
+      const isRepair = entry.isRestored === true && this.hasDrifted(entry.ref);
+      return await this.#run(this.#track(entry), isRepair ? "repair" : "update");
+    }
     this.#configurations.set(referenceKey(entry.ref), readConfiguration(entry));
     await this.#refreshDependents(entry.ref);
     return [];
@@ -217,6 +228,12 @@ export class PodSupervisor implements Supervisor {
 
   #nameOf(ref: ResourceRef): string {
     return hostNameOf(ref, this.#context.prefix);
+  }
+
+  #driftOf(ref: ResourceRef): ReadonlyMap<string, string> {
+    const tracked = ref.kind === "Pod" ? this.#pods.get(this.#nameOf(ref)) : undefined;
+    const isStored = tracked !== undefined && tracked.deletion === undefined;
+    return isStored ? this.#runner.drift(tracked.pod) : new Map();
   }
 
   /** Only the host that ran a Pod knows whether it has finished. */

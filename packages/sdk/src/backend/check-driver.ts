@@ -41,6 +41,7 @@ const members: Record<keyof Driver, "required" | "optional" | "value"> = {
   restoreOrder: "optional",
   earlyRestoreOrder: "optional",
   isExpiring: "optional",
+  hasDrifted: "optional",
   mustKeep: "optional",
   checkReadable: "optional",
   apiResources: "optional",

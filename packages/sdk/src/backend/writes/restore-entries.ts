@@ -138,7 +138,7 @@ class EntryRestore {
   async #put({ entry, isEarly }: Put, entries: readonly Entry[]): Promise<void> {
     const { driver, updater, state, deletes, checker } = this.#parts;
     const { ref } = entry;
-    const isUnchanged = state.isStored(entry) && !deletes.covers(ref);
+    const isUnchanged = state.isStored(entry) && !deletes.covers(ref) && !driver.hasDrifted?.(ref);
     if (isUnchanged && !(driver.isExpiring && (await driver.isExpiring(ref, entries)))) return;
     const failure = await this.#change(ref, async () => {
       await deletes.update(ref);
