@@ -1,8 +1,7 @@
 /** A restore leaves the units as its snapshot has them, and its dry run says what else happens. */
 
 import fs from "node:fs";
-import { encodeSnapshot } from "@engenho/sdk";
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 import { enabled, jobsDone, machine, open, startForeign, stateOf, stays } from "./effects.ts";
 import { makeDirectory, openStore, problem, service, sleeps, unit } from "./support.ts";
 
@@ -41,5 +40,47 @@ describe.skipIf(problem !== undefined)("a restore over an unchanged unit", () =>
       outcome: "none",
     });
     expect(store.resourceCount()).toBe(2);
+  });
+});
+
+describe.skipIf(problem !== undefined)("the dry run of a restore", () => {
+  test("names the other owners' units that its deletes stop, and a delete that fails", async () => {
+    const runs = "[Service]\nType=exec\nExecStart=/bin/sleep infinity\n";
+    const completes = { Type: "oneshot", ExecStart: "/bin/true" };
+    const foreign = ["near", "far", "spared", "unrelated", "needy"];
+    for (const name of foreign.slice(0, -1)) await startForeign(`${name}.service`, runs);
+    const options = { root: machine.root, directory: makeDirectory() };
+    const store = await openStore(options);
+    const apply = (name: string, Service: Record<string, unknown>, RequiredBy: string) =>
+      store.apply("json", unit("Service", name, { Service, Install: { RequiredBy } }));
+    await apply("staying", stays, "unrelated.service");
+    await apply("middle", sleeps.Service, "far.service");
+    const snapshot = await store.snapshot();
+    await apply("vpn", stays, "near.service middle.service");
+    await apply("keys", completes, "spared.service");
+    const Unit = { RefuseManualStop: true };
+    await store.apply("json", unit("Service", "stubborn", { Unit, ...sleeps, ...enabled }));
+    await store.close();
+    await startForeign("needy.service", `[Unit]\nRequires=keys.service\n${runs}`);
+    await jobsDone();
+    const running = async (): Promise<readonly string[]> => {
+      await jobsDone();
+      const states = await Promise.all(foreign.map(stateOf));
+      return foreign.filter((_, index) => states[index] === "active");
+    };
+
+    const reader = await openStore({ ...options, readOnly: true });
+    expect((await reader.validateRestore?.(snapshot))?.toSorted()).toEqual([
+      expect.stringMatching(/keys: its delete also stops .*: needy.service$/),
+      expect.stringMatching(/stubborn: its delete will fail: .*RefuseManualStop/),
+      expect.stringMatching(/vpn: its delete also stops .*: far.service, near.service$/),
+    ]);
+    await reader.close();
+    expect(await running()).toEqual(foreign);
+
+    vi.spyOn(process, "emitWarning").mockImplementation(() => undefined);
+    const writer = await openStore(options);
+    await expect(writer.restore(snapshot)).rejects.toThrow("RefuseManualStop");
+    expect(await running()).toEqual(["spared", "unrelated"]);
   });
 });

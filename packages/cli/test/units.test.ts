@@ -101,6 +101,11 @@ describe.skipIf(problem !== undefined)("units", () => {
     };
     expect(await removing("vpn.service", "delete", "-f", "vpn.service")).toEqual(stopped);
     const restore = ["restore", "systemd:", "before-vpn", "--replace"];
+    expect(await removing("vpn.service", ...restore, "--dry-run")).toEqual({
+      code: 0,
+      warnings: [expect.stringMatching(/vpn: .*: login.service$/)],
+      login: "active",
+    });
     expect(await removing("vpn.service", ...restore)).toEqual(stopped);
     await engenho("delete", "-f", "kept.target");
   });

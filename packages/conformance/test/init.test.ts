@@ -258,6 +258,8 @@ const namedOnly = [
   "restoreOrder",
   "earlyRestoreOrder",
   "isExpiring",
+  "hasDrifted",
+  "previewRemove",
   "live",
   "logs",
   "mustKeep",

@@ -2,7 +2,8 @@
 
 import { isRunning, type Manager } from "../manager.ts";
 import type { SupervisorParts } from "../supervisor.ts";
-import { withDependents } from "./dependents.ts";
+import type { UnitFiles } from "../unit-files.ts";
+import { withDependents, wouldStopWith } from "./dependents.ts";
 import { instancePath, type RenderedUnit } from "./render-unit.ts";
 import type { UnitLinks } from "./unit-links.ts";
 import { isTemplate, templateOf } from "./unit-names.ts";
@@ -39,6 +40,21 @@ export async function disableAndStop(name: string, parts: StopParts): Promise<re
   return loaded;
 }
 
+/** The warnings that `disableAndStop` would give for these loaded units. Changes nothing. */
+export async function previewStops(
+  units: readonly string[],
+  { files, manager }: StopParts,
+): Promise<readonly string[]> {
+  const stopped = new Set<string>();
+  for (const name of units) {
+    const forgetsLinks = await mustForgetLinks(name, manager);
+    const isSpared = (other: string): boolean =>
+      forgetsLinks && files.locate(`${other}.requires/${name}`) !== undefined;
+    for (const other of await wouldStopWith(name, manager, isSpared)) stopped.add(other);
+  }
+  return stopWarnings([...stopped], files);
+}
+
 /**
  * Until a reload, systemd follows the removed links. Usually that is right: a database must stop
  * before its mount. Only systemd knows the links, because an interrupted delete has already removed
@@ -61,18 +77,19 @@ async function mustForgetLinks(name: string, manager: Manager): Promise<boolean>
  */
 async function queueStop(name: string, { files, manager }: StopParts): Promise<boolean> {
   const others = await manager.queueStop(name);
+  for (const warning of stopWarnings(others ?? [], files))
+    process.emitWarning(`${name}: ${warning}`, { code: "ENGENHO_STOPPED_UNITS" });
+  return others !== undefined;
+}
+
+function stopWarnings(stopped: readonly string[], files: UnitFiles): readonly string[] {
   // A restore deletes several units at once, and each keeps its file until it has stopped.
   const isForeign = (unit: string): boolean =>
     [unit, instancePath(unit), templateOf(unit)].every((path) => files.read(path) === undefined);
   // Targets and slices run nothing themselves.
-  const named = (others ?? []).filter((unit) => !/\.(target|slice)$/.test(unit) && isForeign(unit));
-  if (named.length > 0) {
-    process.emitWarning(
-      `${name}: its delete also stops units that are not this store's: ${named.toSorted().join(", ")}`,
-      { code: "ENGENHO_STOPPED_UNITS" },
-    );
-  }
-  return others !== undefined;
+  const named = stopped.filter((unit) => !/\.(target|slice)$/.test(unit) && isForeign(unit));
+  if (named.length === 0) return [];
+  return [`its delete also stops units that are not this store's: ${named.toSorted().join(", ")}`];
 }
 
 /**

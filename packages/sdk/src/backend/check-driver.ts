@@ -42,6 +42,7 @@ const members: Record<keyof Driver, "required" | "optional" | "value"> = {
   earlyRestoreOrder: "optional",
   isExpiring: "optional",
   hasDrifted: "optional",
+  previewRemove: "optional",
   mustKeep: "optional",
   checkReadable: "optional",
   apiResources: "optional",

@@ -21,8 +21,9 @@ export type MyBackendSystem = Map<string, LoadedEntry>;
  * `mintRevision`. If it validates objects or needs them in a certain order, add `check` and
  * `restoreOrder`. Add `confirm` to make loaded entries durable, and `live` and `logs` to report the
  * status and output of running objects. For a system that manages its objects, as Kubernetes does,
- * see `earlyRestoreOrder`, `isExpiring`, `mustKeep`, `checkReadable`, `snapshotFacts` and
- * `apiResources`. Use `failureSignal` to report a failure outside a write.
+ * see `earlyRestoreOrder`, `isExpiring`, `hasDrifted`, `previewRemove`, `mustKeep`,
+ * `checkReadable`, `snapshotFacts` and `apiResources`. Use `failureSignal` to report a failure
+ * outside a write.
  */
 export function createMyBackendDriver(system: MyBackendSystem): Driver {
   return {
