@@ -165,6 +165,7 @@ const namesByFolder: Readonly<Record<string, readonly string[]>> = {
     "threads",
   ],
   "packages/cli/test": [
+    "applied-pods",
     "backup-facts",
     "backup-files",
     "backup-in-place",

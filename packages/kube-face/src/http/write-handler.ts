@@ -9,7 +9,7 @@ import { strategicMergePatch } from "../patches/strategic-merge-patch.ts";
 import { writeManaged } from "../resources/managed-objects.ts";
 import { scaleAsConfiguration, scaleOf, withScale } from "../resources/scale.ts";
 import { writeObject } from "../resources/write-object.ts";
-import type { WriteRequest } from "../resources/write-request.ts";
+import { commandManager, type WriteRequest } from "../resources/write-request.ts";
 import { typeName } from "../schema/schema.ts";
 import { required } from "../validation/problems.ts";
 import { type Json, type JsonObject, withMetadata } from "../values/json.ts";
@@ -38,9 +38,6 @@ import { spansNamespaces, type Target } from "./target.ts";
 import { checkWriteOptions } from "./write-options.ts";
 
 type Change = WriteRequest["change"];
-
-/** The field manager of `engenho apply`. */
-const commandManager = "engenho";
 
 export async function handleWrite(
   { store, cleaner, controllers }: ApiContext,

@@ -7,6 +7,9 @@ import { invalidValue } from "../validation/problems.ts";
 import { type JsonObject, plainText } from "../values/json.ts";
 import { objectAt, textAt } from "../values/read.ts";
 
+/** The field manager of `engenho apply`. */
+export const commandManager = "engenho";
+
 export interface WriteRequest extends ObjectKey {
   readonly kind: Kind;
   /**

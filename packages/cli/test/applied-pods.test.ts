@@ -1,0 +1,60 @@
+/** What `engenho apply` and kubectl may do to a Pod that systemd runs. */
+
+import { kubectl, serverForTests, systemdProblem } from "@engenho/testbed";
+import { describe, expect, test } from "vitest";
+import { PodHost } from "./pod-host.ts";
+
+const client = await serverForTests(kubectl);
+const problem = await systemdProblem({ podman: true });
+if (problem !== undefined && process.env["CI"] === "true") throw new Error(problem);
+if (problem !== undefined) console.warn(`testbed: SKIPPED systemd: ${problem}`);
+
+const image = "localhost/busybox:1";
+const apply = "engenho apply --store systemd:pods -f";
+
+/** Each run adds a line to the file with the Pod's name in /srv/runs. */
+function pod(name: string, script: string, spec: object = {}, labels: object = {}): string {
+  const command = ["sh", "-c", `echo >>/runs/${name}; ${script}`];
+  const volumeMounts = [{ name: "runs", mountPath: "/runs" }];
+  return JSON.stringify({
+    apiVersion: "v1",
+    kind: "Pod",
+    metadata: { name, labels },
+    spec: {
+      terminationGracePeriodSeconds: 0,
+      volumes: [{ name: "runs", hostPath: { path: "/srv/runs" } }],
+      containers: [{ name: "main", image, command, volumeMounts }],
+      ...spec,
+    },
+  });
+}
+
+const boot = (): Promise<PodHost> => PodHost.boot(client === undefined ? [] : [client]);
+
+function untilRuns(host: PodHost, name: string, count: number): Promise<string> {
+  return host.shows(`wc -l </srv/runs/${name}`, new RegExp(`^${count}$`));
+}
+
+describe.skipIf(!client || problem !== undefined)("a Pod", { timeout: 600_000 }, () => {
+  test("that was disabled runs after engenho apply, and not after another client's write", async () => {
+    const host = await boot();
+    await host.write("/tmp/web.json", pod("web", "exec sleep 999"));
+    await host.write("/tmp/labelled.json", pod("web", "exec sleep 999", {}, { a: "b" }));
+    await host.run(`${apply} /tmp/web.json`);
+    await untilRuns(host, "web", 1);
+
+    await host.run("systemctl disable --now default_web");
+    expect(await host.run(`${apply} /tmp/web.json`)).toMatch(/it is disabled.*web unchanged/s);
+    await untilRuns(host, "web", 2);
+    await host.run("systemctl disable --now default_web");
+    expect(await host.run(`${apply} /tmp/labelled.json`)).toMatch(/it is disabled.*configured/s);
+    await untilRuns(host, "web", 3);
+    expect(await host.run(`${apply} /tmp/labelled.json`)).toBe("pod/web unchanged");
+
+    await host.run("systemctl disable --now default_web");
+    await host.serve();
+    await host.run("kubectl label pod web c=d; kubectl apply --server-side -f /tmp/labelled.json");
+    expect((await host.attempt("systemctl is-enabled default_web")).output).toBe("disabled");
+    await untilRuns(host, "web", 3);
+  });
+});
