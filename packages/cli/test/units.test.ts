@@ -240,39 +240,45 @@ describe.skipIf(problem !== undefined)("units", () => {
     await engenho("delete", "-f", "hook.service");
   });
 
-  test("that are busy mounts keep their options, with a warning and no failure", async () => {
-    const mount = `${install}[Mount]\nWhat=tmpfs\nType=tmpfs\nWhere=/srv/busy\n`;
-    const options = async (): Promise<string> =>
-      (await machine.run("findmnt", "--output=OPTIONS", "/srv/busy")).output;
-    writeFiles({ "busy/srv-busy.mount": mount });
+  test("that are busy mounts fail their apply until they can be mounted again", async () => {
+    const mount = (source: string): string =>
+      `${install}[Mount]\nWhat=/opt/${source}\nOptions=bind\nWhere=/srv/busy\n`;
+    const content = async (): Promise<string> => (await machine.run("cat", "/srv/busy/a")).output;
+    writeFiles({ "../opt/first/a": "first", "../opt/second/a": "second" });
+    writeFiles({ "busy/srv-busy.mount": mount("first") });
     expect(await engenho("apply", "-f", "busy")).toMatchObject({ code: 0, complaint: "" });
-    const user = ["--unit=user", "--service-type=exec", "sh", "-c", "exec sleep 1d >/srv/busy/a"];
-    await machine.run("systemd-run", ...user);
-    await expect.poll(() => fs.existsSync(join(machine.root, "srv/busy/a"))).toBe(true);
+    const holder = ["--unit=holder", "--service-type=notify", "--property=NotifyAccess=all"];
+    const script = "exec </srv/busy/a; systemd-notify --ready; exec sleep 1d";
+    await machine.run("systemd-run", ...holder, "sh", "-c", script);
 
-    const warned = {
-      code: 0,
-      complaint: expect.stringMatching(/not be unmounted.*systemctl restart srv-busy.mount/),
+    const failed = {
+      code: 1,
+      complaint: expect.stringMatching(/earlier settings, because it could not be unmounted/),
     };
-    writeFiles({
-      "busy/srv-busy.mount": `${mount}Options=noexec\n`,
-      "busy/srv-busy.mount.d/mode.conf": "[Mount]\nDirectoryMode=0700\n",
-    });
-    const changed = await engenho("apply", "-f", "busy");
-    expect(changed).toMatchObject(warned);
-    expect(changed.complaint).toMatch(/^warning: busy\/srv-busy.mount: .*not be unmounted/m);
-    expect(changed.complaint).toMatch(/^warning: .*\/mode.conf: .*not be unmounted/m);
-    expect(await options()).not.toContain("noexec");
-    expect(await engenho("doctor")).toMatchObject({ code: 0 });
-
-    // An unchanged apply does not try again, because the tmpfs would lose its content.
-    await machine.run("systemctl", "stop", "user");
-    expect(await engenho("apply", "-f", "busy")).toMatchObject(warned);
-    expect(fs.existsSync(join(machine.root, "srv/busy/a"))).toBe(true);
-    await machine.run("systemctl", "restart", "srv-busy.mount");
-    expect(await options()).toContain("noexec");
+    writeFiles({ "busy/srv-busy.mount": `# A comment needs no unmount.\n${mount("first")}` });
     expect(await engenho("apply", "-f", "busy")).toMatchObject({ code: 0, complaint: "" });
-    await engenho("delete", "-f", "busy");
+    writeFiles({ "busy/srv-busy.mount.d/what.conf": "[Mount]\nWhat=/opt/second\n" });
+    expect(await engenho("apply", "-f", "busy/srv-busy.mount.d/what.conf")).toMatchObject(failed);
+    expect(await engenho("apply", "-f", "busy/srv-busy.mount")).toMatchObject(failed);
+    expect(await engenho("doctor")).toMatchObject({ code: 3 });
+    expect(await content()).toBe("first");
+
+    await machine.run("systemctl", "stop", "holder");
+    expect(await engenho("apply", "-f", "busy")).toMatchObject({ code: 0, complaint: "" });
+    expect(await content()).toBe("second");
+    expect(await engenho("delete", "-f", "busy")).toMatchObject({ code: 0 });
+  });
+
+  test("that were disabled stay so when their drop-in is applied, which succeeds", async () => {
+    writeFiles({
+      "off.service": execs + install,
+      "off.service.d/nice.conf": "[Service]\nNice=3\n",
+    });
+    await engenho("apply", "-f", "off.service");
+    await machine.run("systemctl", "disable", "--now", "off");
+    expect(await engenho("apply", "-f", "off.service.d/nice.conf")).toMatchObject({ code: 0 });
+    expect(await show("off", "ActiveState")).toBe("inactive");
+    await engenho("delete", "-f", "off.service,off.service.d/nice.conf");
   });
 
   test("that were disabled stay so when they are read, and each command reports it", async () => {

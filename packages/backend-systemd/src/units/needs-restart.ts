@@ -3,14 +3,16 @@
 import { isRunning, type Manager, type UnitState } from "../manager.ts";
 
 /**
- * True, except for a calendar timer that has elapsed and has no stamp file. systemd 252 runs the
- * service of such a timer at its restart, and the reload has already given it its new schedule.
+ * True, except for a mount, which `MountUpdater` handles, and for a calendar timer that has elapsed
+ * and has no stamp file. systemd 252 runs the service of such a timer at its restart, and the
+ * reload has already given it its new schedule.
  */
 export async function needsRestart(
   name: string,
   { SubState, Conditions, Asserts, Triggers }: UnitState,
   manager: Manager,
 ): Promise<boolean> {
+  if (name.endsWith(".mount")) return false;
   if (!name.endsWith(".timer") || !["waiting", "running"].includes(SubState)) return true;
   // Only a start checks conditions, creates the stamp file, and resets a monotonic timer.
   if (Conditions.length > 0 || Asserts.length > 0) return true;

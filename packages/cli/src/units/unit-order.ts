@@ -8,8 +8,11 @@ export function unitOrdering(kind: string): Ordering {
   return {
     applyRank: (name) => applyRank(kind, name),
     // The reverse, except that triggers go first: they could start a service again while it is
-    // being deleted.
-    deleteRank: (name) => (isTrigger ? -1 : -applyRank(kind, name)),
+    // being deleted. Drop-ins go last, because their delete changes a unit that still exists.
+    deleteRank(name) {
+      if (isTrigger) return -1;
+      return kind === "DropIn" ? 4 : -applyRank(kind, name);
+    },
     // A drop-in is checked against its unit as it is now, and the same apply may create or change
     // that unit.
     mayRetryLater: ({ code }) => kind === "DropIn" && code === "invalid_manifest",
