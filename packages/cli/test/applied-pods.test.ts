@@ -57,4 +57,32 @@ describe.skipIf(!client || problem !== undefined)("a Pod", { timeout: 600_000 },
     expect((await host.attempt("systemctl is-enabled default_web")).output).toBe("disabled");
     await untilRuns(host, "web", 3);
   });
+
+  test("that was exported after its end runs again only if it is changed or replaced", async () => {
+    const host = await boot();
+    const once = { restartPolicy: "Never" };
+    await host.write("/tmp/good.json", pod("good", "true", once));
+    await host.write("/tmp/bad.json", pod("bad", "false", once));
+    await host.run(`${apply} /tmp/good.json,/tmp/bad.json`);
+    const get = "engenho get --store systemd:pods pods";
+    const phases = `${get} -o yaml | grep 'phase:' | xargs`;
+    await host.shows(phases, /^phase: Failed phase: Succeeded$/);
+    await host.run(`${get} -o yaml >/tmp/export.yaml; ${get} good -o yaml >/tmp/good.yaml`);
+    await host.run("engenho delete --store systemd:pods pods good bad");
+
+    expect((await host.run(`${apply} /tmp/export.yaml`)).match(/does not run/g)).toHaveLength(2);
+    // A boot starts every enabled unit.
+    await host.run(`${apply} /tmp/good.json; systemctl start default_good default_bad`);
+    expect(await host.run(phases)).toBe("phase: Failed phase: Succeeded");
+    expect(await host.run("systemctl list-jobs --no-legend; cat /srv/runs/* | wc -l")).toBe("2");
+
+    await host.write("/tmp/bad.json", pod("bad", "true", once));
+    await host.run(`${apply} /tmp/bad.json`);
+    await untilRuns(host, "bad", 2);
+    await host.run(`engenho delete --store systemd:pods pods good; ${apply} /tmp/good.json`);
+    await untilRuns(host, "good", 2);
+    await host.serve();
+    await host.run("kubectl replace --force -f /tmp/good.yaml");
+    await untilRuns(host, "good", 3);
+  });
 });

@@ -8,7 +8,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { mkdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { replaceFile } from "@engenho/sdk/files";
-import { dataDirectory, sandboxUnitName } from "./pod.ts";
+import { dataDirectory, type FinalPhase, sandboxUnitName } from "./pod.ts";
 
 /** One run of a container. Times are in microseconds since the epoch. */
 export interface Run {
@@ -63,15 +63,18 @@ export interface SandboxRecord {
   readonly waiting?: Waiting | undefined;
   /** Whether nothing of the Pod will run again. */
   readonly isFinished: boolean;
-  /** Whether a restore brought it back after its end. How it ended is unknown. */
+  /** Whether it had ended before it came to this host. Its containers have no records then. */
   readonly hasEndedEarlier?: boolean;
+  /** Whether such a Pod is known to have succeeded. */
+  readonly hasSucceededEarlier?: boolean;
 }
 
 /** It has no exit code: an invented one could match a `podFailurePolicy`, and fail the Job. */
 const unknownEnd: Waiting = {
   reason: "ContainerStatusUnknown",
-  message: "it had ended before the snapshot, which does not record how",
+  message: "it had ended before its snapshot or export, and its exit code is not recorded",
 };
+const successfulEnd: Waiting = { reason: "Completed", message: "it had ended before its export" };
 
 /** Reads are synchronous: for small files that is faster than the thread pool. */
 export class PodDirectory {
@@ -85,14 +88,18 @@ export class PodDirectory {
   sandbox(): SandboxRecord {
     const [hostIp, podIp] = this.#words("addresses");
     const [startTime] = this.#words("start-time");
-    const hasEndedEarlier = this.#words("finished")[0] === "earlier";
+    const [when, phase] = this.#words("finished");
+    const hasEndedEarlier = when === "earlier";
+    const hasSucceededEarlier = phase === "Succeeded";
+    const earlierEnd = hasSucceededEarlier ? successfulEnd : unknownEnd;
     return {
       startTime: startTime === undefined ? undefined : Number(startTime),
       hostIp,
       podIp,
-      waiting: hasEndedEarlier ? unknownEnd : this.#waiting("_sandbox"),
+      waiting: hasEndedEarlier ? earlierEnd : this.#waiting("_sandbox"),
       isFinished: this.#has("finished"),
       hasEndedEarlier,
+      hasSucceededEarlier,
     };
   }
 
@@ -141,10 +148,10 @@ export class PodDirectory {
     await replaceFile(this.#pathOf("finished"), new Uint8Array());
   }
 
-  /** Keeps a restored Pod from starting, unless the host has a status of its own for it. */
-  async markEndedEarlier(): Promise<void> {
+  /** Keeps a Pod that has ended from starting, unless the host has a status of its own for it. */
+  async markEndedEarlier(phase: FinalPhase = "Failed"): Promise<void> {
     if (this.#has("start-time") || this.#has("finished")) return;
-    await replaceFile(this.#pathOf("finished"), Buffer.from("earlier\n"));
+    await replaceFile(this.#pathOf("finished"), Buffer.from(`earlier ${phase}\n`));
   }
 
   /** Whether the units are being removed to make way for a new spec. */

@@ -89,7 +89,7 @@ export class PodRunner {
       await this.remove(pod.name);
     }
     // A Pod that has ended does not wait for its ConfigMaps, which may be gone for good.
-    const hasEnded = pod.isRestored && wasCountedByJob(pod);
+    const hasEnded = pod.exportedPhase !== undefined || (pod.isRestored && wasCountedByJob(pod));
     if (isNew && !hasEnded && podFiles.problems.length > 0) return podFiles.problems[0];
 
     await directory.create();
@@ -102,7 +102,7 @@ export class PodRunner {
       if (occasion === "repair" && pod.spec.restartPolicy === "Always")
         refusal = await this.#start(renderUnits(pod)[0]);
     } else {
-      if (hasEnded) await directory.markEndedEarlier();
+      if (hasEnded) await directory.markEndedEarlier(pod.exportedPhase);
       await writeData(directory.path, podFiles.run);
       refusal = await this.#installUnits(
         pod,

@@ -62,7 +62,10 @@ export function podStatus(
   const initContainerStatuses = inits.map(statusOf);
   const containerStatuses = mains.map(statusOf);
   const isOver = found.hasEndedEarlier === true || (isDeleted && containers.every(hasStopped));
-  const phase = phaseOf(isOver, inits, mains, containerStatuses);
+  const phase =
+    found.hasSucceededEarlier === true
+      ? "Succeeded"
+      : phaseOf(isOver, inits, mains, containerStatuses);
 
   const notReady = containerStatuses.filter(({ ready }) => !ready).map(({ name }) => name);
   const readiness = readinessOf(phase, notReady, lastChange(mains) ?? startTime);

@@ -240,6 +240,7 @@ export class PodSupervisor implements Supervisor {
   #restoreWarnings(pod: Pod): readonly string[] {
     const isLeaving = this.#pods.get(pod.name)?.deletion !== undefined;
     if (pod.spec.restartPolicy === "Always" || isMarkedForDeletion(pod)) return [];
+    if (pod.exportedPhase !== undefined) return [];
     if (!isLeaving && !this.#runner.isNew(pod)) return [];
     return wasCountedByJob(pod)
       ? ["its Job has counted it, so it does not run again, and shows as ContainerStatusUnknown"]

@@ -1,7 +1,8 @@
 /** A stored Pod, and the names that it has on the host. */
 
 import { createHash } from "node:crypto";
-import { type ManifestValue, type ResourceRef, writeJson } from "@engenho/sdk";
+import { DecimalNumber, type ManifestValue, type ResourceRef, writeJson } from "@engenho/sdk";
+import { finishedBeforeExport } from "@engenho/sdk/internal";
 import { type Mapping, manifestOf, refuse } from "../manifest.ts";
 import type { RecordedEntry } from "../records.ts";
 import type { Runtime } from "./runtime.ts";
@@ -22,11 +23,15 @@ export interface PodContext {
   readonly prefix: string;
 }
 
+export type FinalPhase = "Succeeded" | "Failed";
+
 export interface Pod {
   readonly ref: ResourceRef;
   readonly revision: string;
   /** Whether this revision comes from a snapshot. */
   readonly isRestored: boolean;
+  /** How it had ended, if `engenho apply` created it from the export of a finished Pod. */
+  readonly exportedPhase: FinalPhase | undefined;
   readonly context: PodContext;
   /** Its name in the container runtime, and the start of its units' names: `shop_web`. */
   readonly name: string;
@@ -47,6 +52,7 @@ export function readPod(entry: RecordedEntry, context: PodContext): Pod {
     ref: entry.ref,
     revision: entry.revision,
     isRestored: entry.isRestored === true,
+    exportedPhase: exportedPhaseOf(manifest),
     context,
     name,
     directory: `${dataDirectory}/${sandboxUnitName(name)}`,
@@ -62,6 +68,17 @@ export function readPod(entry: RecordedEntry, context: PodContext): Pod {
       "is too long for a unit name, together with the namespace and a container's name",
     );
   return pod;
+}
+
+/** A new spec raises the generation, and is new work. */
+function exportedPhaseOf(manifest: Mapping): FinalPhase | undefined {
+  const status = mappingOf(manifest.get("status"));
+  if (status.get("reason") !== finishedBeforeExport) return undefined;
+  const textOf = (value: ManifestValue | undefined): string | undefined =>
+    value instanceof DecimalNumber ? value.text : undefined;
+  const generation = mappingOf(manifest.get("metadata")).get("generation");
+  if (textOf(status.get("observedGeneration")) !== textOf(generation)) return undefined;
+  return status.get("phase") === "Succeeded" ? "Succeeded" : "Failed";
 }
 
 /** The separator is an underscore, which Kubernetes names cannot contain. */
