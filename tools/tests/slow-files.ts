@@ -207,6 +207,7 @@ const namesByFolder: Readonly<Record<string, readonly string[]>> = {
     "operation",
     "other-kinds",
     "plugins",
+    "polkit",
     "real-cluster/*",
     "real-kubernetes",
     "recovery",

@@ -65,6 +65,20 @@ describe.skipIf(problem !== undefined)("a delete", () => {
     for (const pid of children) expect(fs.existsSync(join(machine.root, "proc", pid))).toBe(true);
   });
 
+  test("that keeps failing names the cause in its timeout", async () => {
+    const store = await openStore({ root: machine.root, stopTimeoutMs: 2_000 });
+    const { ref } = await store.apply("json", unit("Service", "pinned", sleeps));
+    // The store cannot remove a directory in the place of its mark.
+    const path = machine.path(".engenho-pending/pinned.service");
+    fs.mkdirSync(path, { recursive: true });
+    await expect(store.delete(ref)).rejects.toMatchObject({
+      code: "timeout",
+      message: expect.stringMatching(/keeps trying: .*directory/),
+    });
+    fs.rmdirSync(path);
+    await expect.poll(() => fs.existsSync(machine.path("pinned.service"))).toBe(false);
+  });
+
   /** Applies a unit that the other one requires, and returns the runs that a delete must spare. */
   async function requireEarly(store: StoreBackend, name: string, by: string): Promise<string> {
     const spec = { Unit: early, Service: stays, Install: { RequiredBy: by } };

@@ -226,9 +226,7 @@ export class PodRunner {
       if (isFirst) await this.allowGracePeriod(pod, Number(grace.text));
     }
     if (isFirst) await directory.markTerminated();
-    // With an aborted signal, this only queues the job.
-    if (this.#parts.autoReload)
-      await this.#parts.manager.stop(sandboxUnitName(pod.name), AbortSignal.abort());
+    if (this.#parts.autoReload) await this.#parts.manager.requestStop(sandboxUnitName(pod.name));
   }
 
   /**

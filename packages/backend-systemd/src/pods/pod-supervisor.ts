@@ -10,9 +10,9 @@ import {
 } from "@engenho/sdk";
 import { checkStoppable } from "../check-stoppable.ts";
 import { checkNamespace } from "../manifest.ts";
-import { endsWithin, inBatches, OperationQueue, retryUntilAborted } from "../operations.ts";
+import { endsWithin, finishDeletes, inBatches, OperationQueue, retryUntilAborted } from "../operations.ts";
 import type { RecordedEntry } from "../records.ts";
-import type { Supervisor, SupervisorParts } from "../supervisor.ts";
+import type { Removal, Supervisor, SupervisorParts } from "../supervisor.ts";
 import { checkRuntime } from "./check-runtime.ts";
 import { type Configuration, readConfiguration } from "./configuration.ts";
 import { type Deletion, livePod } from "./live-pod.ts";
@@ -87,10 +87,7 @@ export class PodSupervisor implements Supervisor {
     );
     const wanted = new Set(refs.map((ref) => this.#nameOf(ref)));
     const orphans = this.#runner.list().filter((name) => !wanted.has(name));
-    await endsWithin(
-      inBatches(orphans, (name) => this.#removeUnits(name)),
-      this.#parts.stopTimeoutMs,
-    );
+    await finishDeletes(orphans, (name) => this.#removeUnits(name), this.#parts.stopTimeoutMs);
     await inBatches(pods, (tracked) => this.#refresh(tracked));
   }
 
@@ -151,7 +148,8 @@ export class PodSupervisor implements Supervisor {
       await checkStoppable([sandboxUnitName(this.#nameOf(ref))], manager);
   }
 
-  async remove(ref: ResourceRef, gracePeriodSeconds?: number): Promise<void> {
+  async remove(ref: ResourceRef, options: Removal): Promise<void> {
+    const { gracePeriodSeconds } = options;
     if (ref.kind !== "Pod") {
       this.#configurations.delete(referenceKey(ref));
       return await this.#refreshDependents(ref);
@@ -166,7 +164,7 @@ export class PodSupervisor implements Supervisor {
       if (deadlineMs < (tracked.deletion?.deadlineMs ?? Infinity))
         tracked.deletion = { deadlineMs, graceSeconds };
     }
-    const removal = this.#removeUnits(name, tracked, gracePeriodSeconds);
+    const removal = this.#removeUnits(name, tracked, options);
     // The Pod's script enforces a shorter period, unless the runtime is still starting the
     // container or an earlier release wrote the script.
     if (wasStopping && gracePeriodSeconds !== undefined) {
@@ -318,7 +316,8 @@ export class PodSupervisor implements Supervisor {
     }
   }
 
-  #removeUnits(name: string, tracked?: TrackedPod, graceSeconds?: number): Promise<void> {
+  #removeUnits(name: string, tracked?: TrackedPod, options: Removal = {}): Promise<void> {
+    const { gracePeriodSeconds: graceSeconds, onFailure } = options;
     const keepStatus = async (): Promise<void> => {
       if (tracked !== undefined) tracked.final ??= await observePod(tracked.pod, this.#parts);
     };
@@ -332,7 +331,7 @@ export class PodSupervisor implements Supervisor {
       await graceIsSet;
       if (tracked !== undefined && graceSeconds !== undefined)
         await this.#runner.allowGracePeriod(tracked.pod, graceSeconds);
-      await retryUntilAborted(() => this.#runner.remove(name, keepStatus), this.#closing.signal);
+      await retryUntilAborted(() => this.#runner.remove(name, keepStatus), this.#closing.signal, onFailure);
     });
   }
 

@@ -1,5 +1,6 @@
 /** The first step of a delete, which decides what other units stop with the deleted one. */
 
+import { BackendError } from "@engenho/sdk";
 import { isRunning, type Manager } from "../manager.ts";
 import type { SupervisorParts } from "../supervisor.ts";
 import type { UnitFiles } from "../unit-files.ts";
@@ -76,7 +77,11 @@ async function mustForgetLinks(name: string, manager: Manager): Promise<boolean>
  * may time out or be finished by an open, so the warning goes to the process.
  */
 async function queueStop(name: string, { files, manager }: StopParts): Promise<boolean> {
-  const others = await manager.queueStop(name);
+  const others = await manager.queueStop(name).catch(async (error: unknown) => {
+    if (!BackendError.is(error, "permission_denied")) throw error;
+    const predicted = await wouldStopWith(name, manager);
+    return (await manager.requestStop(name)) ? predicted : undefined;
+  });
   for (const warning of stopWarnings(others ?? [], files))
     process.emitWarning(`${name}: ${warning}`, { code: "ENGENHO_STOPPED_UNITS" });
   return others !== undefined;
