@@ -13,6 +13,7 @@ fs_group=""
 fs_group_policy=Always
 init_containers=(prepare)
 main_containers=(server)
+claims=(shop_data)
 sandbox_options=(--hostname=web)
 
 # container-NAME.conf, from container-settings.ts

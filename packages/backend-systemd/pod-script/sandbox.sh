@@ -37,6 +37,7 @@ start_sandbox() {
 create_sandbox() {
   local holder=$pod claim_mounts=() addresses='{{range .NetworkSettings.Networks}}{{.IPAddress}} {{end}}'
   mkdir -p "$data/_volumes" && prepare_volumes || return 1
+  ((${#claims[@]} == 0)) || locked hold_volumes "${claims[@]}" || return 1
   if [[ $runtime == docker ]]; then
     docker rm --force "$pod" >/dev/null 2>&1
     docker run --detach --name="$pod" --ipc=shareable --stop-timeout=0 "${sandbox_options[@]}" "${claim_mounts[@]}" \
@@ -44,7 +45,6 @@ create_sandbox() {
   else
     # A container's name in the spec cannot start with an underscore, so this name is free.
     holder=${pod}__infra
-    ((${#claim_mounts[@]} == 0)) || hold_claims || return 1
     "$uses_host_network" || add_default_sysctls
     podman pod create --replace --name="$pod" --infra-name="$holder" --exit-policy=continue \
       --infra-conmon-pidfile="/run/$pod.pid" "${sandbox_options[@]}" >/dev/null &&
@@ -54,14 +54,6 @@ create_sandbox() {
   pod_ip=$host_ip
   "$uses_host_network" || pod_ip=$("$runtime" inspect --type=container --format "$addresses" "$holder") || return 1
   write_state addresses "$host_ip ${pod_ip%% *}"
-}
-
-# A prune removes every volume that no container names. A subPath does not name it, and a container does not exist
-# between two runs. So a second pod names the volumes, and never starts. A prune spares such a pod, but not a bare
-# container. In the Pod's own pod, the infra container would pass its mounts on, and any other would make it "Degraded".
-hold_claims() {
-  podman pod create --replace --name="${pod}__claims" --infra-name="${pod}__claims_infra" --network=none \
-    --share-parent=false "${claim_mounts[@]}" >/dev/null
 }
 
 # As with containerd 2 and docker, any user may listen on low ports and send pings. The Pod's own
@@ -96,7 +88,7 @@ remove_sandbox() {
   if [[ $runtime == docker ]]; then
     docker rm --force "$pod" >/dev/null 2>&1
   else
-    podman pod rm --ignore --force --time=0 "$pod" "${pod}__claims" >/dev/null
+    podman pod rm --ignore --force --time=0 "$pod" >/dev/null
   fi
   unmount_memory
   return 0

@@ -34,6 +34,9 @@ write_durable_state() {
   printf '%s\n' "$2" >"$temporary" && sync "$temporary" && mv -f "$temporary" "$state/$1" && sync "$state"
 }
 
+# Runs a command while no other command of this Pod holds the lock. A daemon that it starts does not inherit the lock.
+locked() { (flock 9 && "$@" 9>&-) 9>"$state/lock"; }
+
 # set_waiting NAME REASON MESSAGE
 set_waiting() {
   [[ ${last_waiting-} != "$*" ]] || return 0

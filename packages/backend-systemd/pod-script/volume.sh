@@ -27,7 +27,7 @@ unmount_memory() {
 }
 
 # link_claim LINK VOLUME IS-READ-ONLY: creates the named volume at its first use. Nothing here ever removes it.
-# Adds to claim_mounts the option with which the sandbox keeps a prune from removing it.
+# Adds to claim_mounts the option with which docker's pause container uses it, because a prune of containers removes the holder.
 link_claim() {
   local directory options=()
   # The mark of a volume that still needs its mode. It must outlive a Pod that is deleted meanwhile.
@@ -44,7 +44,7 @@ link_claim() {
     chmod 777 "$directory" && sync "$directory" && rm -f "$unfinished" || return 1
   fi
   # docker prunes only plain volumes. For any other, the pause container would mount a device over a subPath's files.
-  if [[ $runtime == podman || $(docker volume inspect --format '{{.Driver}} {{len .Options}}' "$2") == "local 0" ]]; then
+  if [[ $runtime == docker && $(docker volume inspect --format '{{.Driver}} {{len .Options}}' "$2") == "local 0" ]]; then
     claim_mounts+=(--volume="$2:/claims/${1##*/}:ro,nocopy")
   fi
   "$3" || apply_fs_group "$directory"

@@ -1,4 +1,4 @@
-/** A prune spares the claims of a Pod that runs, and what protects them changes nothing else. */
+/** The claims of a Pod keep their data: in a prune, on a device, and with a subPath. */
 
 import { describe, expect, test } from "vitest";
 import { eventually, PodHost, refOf, shell } from "./pod-support.ts";
@@ -54,6 +54,54 @@ describe.skipIf(problem !== undefined).each(runtimes)("with %s", (runtime) => {
     await must(`${runtime} volume rm default_rows default_whole`);
   });
 
+  const prune = (): Promise<string> => must(`${runtime} volume prune --force`);
+  const writes = "echo kept >/data/row; exec sleep 999";
+
+  test("a claim survives a prune while its Pod is stopped, finished or being replaced", async () => {
+    await host.output("done", withClaim("done", "echo kept >/data/row"));
+    for (const name of ["stopped", "changed"]) await host.apply(name, withClaim(name, writes));
+    const names = ["done", "stopped", "changed"];
+    for (const name of names.slice(1)) await host.untilReady(name);
+    const rows = (await Promise.all(names.map(directoryOf))).map((path) => `${path}/db/row`);
+    await eventually(async () => void (await must(`cat ${rows.join(" ")}`)));
+    await must("systemctl stop default_stopped default_done");
+    const { volumes, containers } = withClaim("changed", writes);
+    const missing = { name: "settings", configMap: { name: "missing" } };
+    await host.apply("changed", { containers, volumes: [...volumes, missing] });
+
+    await prune();
+    if (runtime === "podman") await must("podman system prune --volumes --force");
+    expect(await must(`cat ${rows.join(" ")}`)).toBe("kept\nkept\nkept");
+    for (const name of names) await host.store.delete(refOf(name));
+    await prune();
+    expect(await must(`${runtime} ps --all --quiet; ${runtime} volume ls --quiet`)).toBe("");
+  });
+
+  test("an open protects the claim of a Pod without a holder, and restarts nothing", async () => {
+    await host.apply("old", withClaim("old", writes));
+    await host.untilReady("old");
+    const row = `${await directoryOf("old")}/db/row`;
+    const run = (): Promise<string> => must("systemctl show -p InvocationID default_old_main");
+    const before = await run();
+    const removeHolder = `${runtime === "podman" ? "podman pod" : "docker"} rm default_old__claims`;
+    // This is how an earlier release left the Pod.
+    await must(`${removeHolder}; rm /var/lib/engenho/held-claims/default_old`);
+    await host.open();
+    await must(removeHolder);
+    await host.open(true);
+    expect(await must(`${runtime} ps --all --quiet --filter name=__claims`)).toBe("");
+    await host.open();
+    expect(await run()).toBe(before);
+    await must("systemctl stop default_old");
+    await prune();
+    expect(await must(`cat ${row}`)).toBe("kept");
+
+    // A spec without the claim frees it.
+    await host.apply("old", { containers: [shell("exec sleep 999")] });
+    await must(`${runtime} volume rm default_old`);
+    await host.store.delete(refOf("old"));
+  });
+
   test("a subPath of a volume with a device keeps its files", async () => {
     await must(
       `mkdir -p /srv/disk; ${runtime} volume create -o type=none -o o=bind -o device=/srv/disk default_disk`,
@@ -61,7 +109,7 @@ describe.skipIf(problem !== undefined).each(runtimes)("with %s", (runtime) => {
     const directory = await directoryOf("disk");
     await must(`mkdir ${directory}/db; echo earlier >${directory}/db/row`);
     expect(await host.output("reader", withClaim("disk", "cat /data/row"))).toBe("earlier\n");
-    // Nothing is left of a finished Pod.
+    await host.store.delete(refOf("reader"));
     const containers = `${runtime} ps --all --quiet --filter name=default_reader`;
     await eventually(async () => expect(await must(containers)).toBe(""));
   });

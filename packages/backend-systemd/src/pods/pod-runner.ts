@@ -5,6 +5,7 @@ import { DecimalNumber, ForeignObjectError } from "@engenho/sdk";
 import { syncDirectory } from "@engenho/sdk/internal";
 import type { SupervisorParts } from "../supervisor.ts";
 import type { Unit } from "../unit.ts";
+import { ClaimHolder } from "./claim-holder.ts";
 import { writeData } from "./data-files.ts";
 import { hasLegacyUnits, writeEnvironmentFiles } from "./legacy-units.ts";
 import {
@@ -16,6 +17,7 @@ import {
   wasCountedByJob,
 } from "./pod.ts";
 import { PodDirectory } from "./pod-directory.ts";
+import { claimVolumes } from "./render/mount-steps.ts";
 import type { PodFiles } from "./render/pod-files.ts";
 import { renderUnits, stopTimeout } from "./render/units.ts";
 import type { Container } from "./spec/container.ts";
@@ -86,7 +88,7 @@ export class PodRunner {
     const { installed, isLegacy, change, isReplaced, isNew } = this.#compare(pod, occasion);
     if (isReplaced) {
       await directory.markReplaced();
-      await this.remove(pod.name);
+      await this.#uninstall(pod.name);
     }
     // A Pod that has ended does not wait for its ConfigMaps, which may be gone for good.
     const hasEnded = pod.exportedPhase !== undefined || (pod.isRestored && wasCountedByJob(pod));
@@ -111,6 +113,7 @@ export class PodRunner {
       );
       if (change.type === "images" && !isNew)
         await this.#swapImages(pod, directory, change.containers);
+      await this.#updateHolder(pod, directory);
     }
     if (isNew || installed === undefined || change.type !== "none")
       await directory.setInstalledSpec(pod.specJson);
@@ -167,11 +170,19 @@ export class PodRunner {
   }
 
   /**
-   * Stops the Pod, and removes its units and its directory. The volumes of its claims stay.
+   * Stops the Pod, and removes its units and its directory. The volumes of its claims stay, but a
+   * prune no longer spares them.
    *
    * @param whenStopped Called while the records of the containers still exist.
    */
-  async remove(podName: string, whenStopped?: () => Promise<void>): Promise<void> {
+  async remove(podName: string, whenStopped: () => Promise<void>): Promise<void> {
+    await this.#uninstall(podName, async () => {
+      await whenStopped();
+      await new ClaimHolder(this.#parts, podName).release(this.#closing);
+    });
+  }
+
+  async #uninstall(podName: string, whenStopped?: () => Promise<void>): Promise<void> {
     const { root, files, manager, autoReload } = this.#parts;
     const main = sandboxUnitName(podName);
     const names = this.#unitsOf(podName);
@@ -182,8 +193,8 @@ export class PodRunner {
       await manager.stop(main, this.#closing);
       await Promise.all(names.map((name) => manager.stop(name, this.#closing)));
     }
+    if (!this.#closing.aborted) await whenStopped?.();
     if (this.#closing.aborted) return;
-    await whenStopped?.();
     if (isLoaded) await Promise.all(names.map((name) => manager.resetFailed(name)));
     await new PodDirectory(root, podName).remove();
     // The sandbox's unit goes last, so that the next open can find whatever a crash leaves.
@@ -192,6 +203,14 @@ export class PodRunner {
       files.remove(name);
     }
     if (isLoaded) await manager.reload();
+  }
+
+  async #updateHolder(pod: Pod, directory: PodDirectory): Promise<void> {
+    const holder = new ClaimHolder(this.#parts, pod.name);
+    if (claimVolumes(pod).length === 0) return await holder.release(this.#closing);
+    // Until its first start has ended, the sandbox creates the holder itself.
+    const { hostIp, isFinished } = directory.sandbox();
+    if (hostIp !== undefined || isFinished) await holder.ensure(pod);
   }
 
   #compare(pod: Pod, occasion: Occasion): Comparison {

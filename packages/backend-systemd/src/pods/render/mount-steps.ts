@@ -39,6 +39,14 @@ export function volumeSteps(pod: Pod): readonly string[] {
   });
 }
 
+/** The named volumes of the Pod's claims. */
+export function claimVolumes(pod: Pod): readonly string[] {
+  const names = pod.spec.volumes.flatMap((volume) =>
+    volume.type === "claim" ? claimVolume(pod, volume.claimName) : [],
+  );
+  return [...new Set(names)];
+}
+
 /** The steps that run before each start of a container. */
 export function mountSteps(pod: Pod, mounts: readonly ResolvedMount[]): readonly string[] {
   const sources = mounts.flatMap(({ volume, subPath }) => [

@@ -5,7 +5,7 @@
 
 import type { Pod } from "../pod.ts";
 import type { Port } from "../spec/ports.ts";
-import { volumeSteps } from "./mount-steps.ts";
+import { claimVolumes, volumeSteps } from "./mount-steps.ts";
 import { assignments, steps } from "./shell.ts";
 
 export function renderSandboxSettings(pod: Pod): string {
@@ -21,6 +21,7 @@ export function renderSandboxSettings(pod: Pod): string {
     fs_group_policy: spec.security.fsGroupChangePolicy,
     init_containers: spec.containers.filter(({ isInit }) => isInit).map(({ name }) => name),
     main_containers: spec.containers.filter(({ isInit }) => !isInit).map(({ name }) => name),
+    claims: claimVolumes(pod),
     sandbox_options: [
       ...networkOptions(pod),
       ...spec.security.sysctls.map((each) => `--sysctl=${each}`),
