@@ -7,6 +7,7 @@ export LC_ALL=C
 
 source state.sh
 source volume.sh
+source device.sh
 source holder.sh
 source sandbox.sh
 source start.sh

@@ -91,5 +91,6 @@ remove_sandbox() {
     podman pod rm --ignore --force --time=0 "$pod" >/dev/null
   fi
   unmount_memory
+  unmount_claims
   return 0
 }

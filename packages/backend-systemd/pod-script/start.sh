@@ -16,7 +16,7 @@ await_container() {
     if [[ -n $problem ]]; then
       set_waiting "$name" CreateContainerConfigError "$problem"
       nap 1
-    elif ! output=$(prepare_mounts 2>&1); then
+    elif ! output=$({ each_claim prepare_claim && prepare_mounts; } 2>&1); then
       set_waiting "$name" ContainerCreating "$output"
       nap 2
     elif ! output=$(find_image); then

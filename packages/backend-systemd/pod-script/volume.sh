@@ -75,15 +75,19 @@ check_inside() {
   return 1
 }
 
-# make_sub_path VOLUME PATH
+# make_sub_path VOLUME PATH IS-CLAIM. A claim's device has not been given to the fsGroup, so a new directory is.
 make_sub_path() {
   local path=$1 part parts
   check_inside "$1" "$2" || return 1
+  [[ ! -e $1/$2 ]] || return 0
   IFS=/ read -r -d "" -a parts < <(printf '%s\0' "$2")
   for part in "${parts[@]}"; do
     path+=/$part
     [[ -e $path ]] || { mkdir "$path" && chmod --reference="$1/" "$path"; } || return 1
   done
+  if "$3" && [[ -n $fs_group ]]; then chgrp "+$fs_group" "$path" && chmod g+rwxs "$path"; fi
+  # A share may not let root do that.
+  return 0
 }
 
 # make_mount_point VOLUME PATH SOURCE

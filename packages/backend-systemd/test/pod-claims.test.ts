@@ -102,17 +102,44 @@ describe.skipIf(problem !== undefined).each(runtimes)("with %s", (runtime) => {
     await host.store.delete(refOf("old"));
   });
 
-  test("a subPath of a volume with a device keeps its files", async () => {
-    await must(
-      `mkdir -p /srv/disk; ${runtime} volume create -o type=none -o o=bind -o device=/srv/disk default_disk`,
-    );
-    const directory = await directoryOf("disk");
-    await must(`mkdir ${directory}/db; echo earlier >${directory}/db/row`);
-    expect(await host.output("reader", withClaim("disk", "cat /data/row"))).toBe("earlier\n");
-    await host.store.delete(refOf("reader"));
-    const containers = `${runtime} ps --all --quiet --filter name=default_reader`;
-    await eventually(async () => expect(await must(containers)).toBe(""));
+  async function createOnDevice(claim: string): Promise<string> {
+    const options = `-o type=none -o o=bind -o device=/srv/${claim}`;
+    await must(`mkdir -p /srv/${claim}; ${runtime} volume create ${options} default_${claim}`);
+    return await directoryOf(claim);
+  }
+
+  test("a subPath of a volume on a device is written to the device", async () => {
+    const directory = await createOnDevice("disk");
+    const securityContext = { runAsUser: 7, fsGroup: 8 };
+    await host.output("writer", { ...withClaim("disk", "echo new >/data/row"), securityContext });
+    await host.store.delete(refOf("writer"));
+    expect(await must("cat /srv/disk/db/row")).toBe("new");
+    expect(await must(`ls -A ${directory}; ${runtime} ps --all --quiet`)).toBe("");
   });
+
+  test.for([
+    ["part", { subPath: "db" }, "cat /data/*"],
+    ["all", {}, "cat /data/db/*"],
+  ] as const)(
+    "files below a device's mount point are moved before a start: %s",
+    async ([claim, mount, script]) => {
+      const directory = await createOnDevice(claim);
+      await must(`mkdir ${directory}/db /srv/${claim}/db`);
+      await must(`echo earlier >${directory}/db/row; echo device >/srv/${claim}/db/row`);
+      await host.apply(claim, { ...withClaim(claim, script, mount), restartPolicy: "Never" });
+      let command = "";
+      await eventually(async () => {
+        const { message = "" } = (await host.container(claim))?.state.waiting ?? {};
+        expect(message).toContain("move-hidden-files");
+        command = message.slice(message.indexOf("bash "));
+      });
+      await must(command);
+      await eventually(async () => expect((await host.status(claim)).phase).toBe("Succeeded"));
+      expect(await host.logs(claim, { follow: true })).toBe("earlier\ndevice\n");
+      await host.store.delete(refOf(claim));
+      expect(await must(`ls -A ${directory}; ${runtime} volume rm default_${claim} >&2`)).toBe("");
+    },
+  );
 
   if (runtime === "docker") return;
 

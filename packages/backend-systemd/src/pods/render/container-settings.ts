@@ -6,6 +6,7 @@ import type { Container } from "../spec/container.ts";
 import { expand, secretInArgument, type Variable } from "../spec/expansion.ts";
 import { invalidSubPath, isSubPath } from "../spec/mounts.ts";
 import {
+  claimSteps,
   mountOption,
   type MountPoint,
   mountPointsOf,
@@ -75,8 +76,14 @@ export function renderContainerSettings(
     arguments: [...commandArguments, ...args],
     environment: [...variables].map(([name, { text }]) => `${name}=${text}`),
   });
-  const text =
-    settings + steps("prepare_mounts", mountSteps(pod, mounts)) + probeFunctions(pod, container);
+  const text = [
+    settings,
+    // A container that waits during an upgrade reads this file with the earlier release's script,
+    // which calls only `prepare_mounts`. So that must use no function that the script lacks.
+    steps("prepare_mounts", mountSteps(pod, mounts)),
+    steps("each_claim", claimSteps(pod, mounts)),
+    probeFunctions(pod, container),
+  ].join("");
   return { text, variables, mountPoints: mountPointsOf(mounts), problems };
 }
 

@@ -53,12 +53,21 @@ export function mountSteps(pod: Pod, mounts: readonly ResolvedMount[]): readonly
     ...(volume.type === "host" ? [call("check_host_path", volume.path, volume.pathType)] : []),
     ...(subPath === undefined
       ? []
-      : [call("make_sub_path", volumeDirectory(pod, volume), subPath)]),
+      : [call("make_sub_path", volumeDirectory(pod, volume), subPath, volume.type === "claim")]),
   ]);
   const points = mountPointsOf(mounts).map(({ outer, inner, path }) =>
     call("make_mount_point", volumeDirectory(pod, outer.volume), path, sourcePath(pod, inner)),
   );
   return [...sources, ...points];
+}
+
+/** Calls the function in `$1` for each claim that a container mounts. */
+export function claimSteps(pod: Pod, mounts: readonly ResolvedMount[]): readonly string[] {
+  return [...new Set(mounts.map(({ volume }) => volume))].flatMap((volume) =>
+    volume.type === "claim"
+      ? call('"$1"', volumeDirectory(pod, volume), claimVolume(pod, volume.claimName))
+      : [],
+  );
 }
 
 /**
