@@ -9,6 +9,7 @@ source state.sh
 source volume.sh
 source device.sh
 source holder.sh
+source names.sh
 source sandbox.sh
 source start.sh
 source stop.sh

@@ -36,17 +36,19 @@ start_sandbox() {
 
 create_sandbox() {
   local holder=$pod claim_mounts=() addresses='{{range .NetworkSettings.Networks}}{{.IPAddress}} {{end}}'
+  remove_own_sandbox || return 1
+  # No container of this Pod is from an earlier release.
+  [[ -e $state/addresses ]] || write_state labelled ""
   mkdir -p "$data/_volumes" && prepare_volumes || return 1
   ((${#claims[@]} == 0)) || locked hold_volumes "${claims[@]}" || return 1
   if [[ $runtime == docker ]]; then
-    docker rm --force "$pod" >/dev/null 2>&1
-    docker run --detach --name="$pod" --ipc=shareable --stop-timeout=0 "${sandbox_options[@]}" "${claim_mounts[@]}" \
-      "$pause_image" >/dev/null || return 1
+    docker run --detach --name="$pod" --label="$label=$pod" --ipc=shareable --stop-timeout=0 "${sandbox_options[@]}" \
+      "${claim_mounts[@]}" "$pause_image" >/dev/null || return 1
   else
     # A container's name in the spec cannot start with an underscore, so this name is free.
     holder=${pod}__infra
     "$uses_host_network" || add_default_sysctls
-    podman pod create --replace --name="$pod" --infra-name="$holder" --exit-policy=continue \
+    podman pod create --name="$pod" --label="$label=$pod" --infra-name="$holder" --exit-policy=continue \
       --infra-conmon-pidfile="/run/$pod.pid" "${sandbox_options[@]}" >/dev/null &&
       podman pod start "$pod" >/dev/null || return 1
   fi
@@ -84,12 +86,12 @@ stop_sandbox() {
   return 0
 }
 
+remove_own_sandbox() {
+  if [[ $runtime == docker ]]; then remove_own_container "$pod"; else remove_own_pod; fi
+}
+
 remove_sandbox() {
-  if [[ $runtime == docker ]]; then
-    docker rm --force "$pod" >/dev/null 2>&1
-  else
-    podman pod rm --ignore --force --time=0 "$pod" >/dev/null
-  fi
+  remove_own_sandbox >/dev/null
   unmount_memory
   unmount_claims
   return 0

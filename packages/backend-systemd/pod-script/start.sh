@@ -3,7 +3,7 @@
 
 # Waits until the container can start. Returns 1 if it must not run again, which makes systemd skip the unit.
 await_container() {
-  local other output pull_delay=0
+  local other output conflict pull_delay=0
   for other in "${init_containers_before[@]}"; do
     until [[ -e $state/$other.done || -e $state/finished ]]; do nap 0.2; done
   done
@@ -26,6 +26,9 @@ await_container() {
       set_waiting "$name" CreateContainerConfigError \
         "runAsNonRoot is set, and the user is root or not a number: set runAsUser to another user ID"
       nap 10
+    elif ! conflict=$(remove_own_container "$container"); then
+      set_waiting "$name" CreateContainerError "$conflict"
+      nap 2
     else
       write_state "$name.image" "$output"
       return 0
@@ -98,7 +101,7 @@ start_container() {
   trap stop_starting_container TERM
   read -r found_image _ image_user <"$state/$name.image"
   begin_run || return 1
-  options+=(--name="$container" --pull=never --no-healthcheck --stop-timeout="$grace_seconds")
+  options+=(--name="$container" --label="$label=$pod" --pull=never --no-healthcheck --stop-timeout="$grace_seconds")
   if [[ -n $run_as_user$run_as_group ]]; then
     image_user=${image_user%%:*}
     options+=(--user="${run_as_user:-${image_user:-0}}${run_as_group:+:$run_as_group}")
@@ -167,12 +170,12 @@ with_environment() { env -S "--$environment_words $runtime" "$@"; }
 # With --cgroups=split the container is in its unit's control group, so the unit's limits apply to it. Its monitor
 # process, conmon, becomes the unit's main process. With the journald driver the container can open /dev/stdout.
 run_with_podman() {
-  local error run=(run --replace --detach --pod="$pod" --cgroups=split --sdnotify=ignore --log-driver=journald)
+  local error run=(run --detach --pod="$pod" --cgroups=split --sdnotify=ignore --log-driver=journald)
   run+=(--conmon-pidfile="$state/$name.pid" --pids-limit="$(no_process_limit)")
   ! "$mounts_shared_memory" || mount_shared_memory || return 1
   error=$(with_environment "${run[@]}" "${options[@]}" "$found_image" "${arguments[@]}" 2>&1 >/dev/null) && return 0
   # podman refuses a working directory that the image lacks. An anonymous volume provides it.
-  if [[ -n $working_directory ]]; then
+  if [[ -n $working_directory ]] && remove_own_container "$container" >/dev/null; then
     options+=(--volume="$working_directory")
     with_environment "${run[@]}" "${options[@]}" "$found_image" "${arguments[@]}" 2>/dev/null && return 0
   fi
@@ -201,7 +204,6 @@ mount_shared_memory() {
 }
 
 run_with_docker() {
-  docker rm --force --volumes "$container" >/dev/null 2>&1
   with_environment create --network="container:$pod" --ipc="container:$pod" --log-driver=journald \
     "${options[@]}" "$found_image" "${arguments[@]}" && docker start "$container"
 }

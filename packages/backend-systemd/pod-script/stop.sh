@@ -53,11 +53,9 @@ remove_container() {
   if is_running "$name"; then
     has_run=true
     record_exit
-  fi
-  if [[ $runtime == docker ]]; then
-    docker rm --force --volumes "$container" >/dev/null 2>&1
+    remove_by_force "$container"
   else
-    podman rm --ignore --force --volumes --time=0 "$container" >/dev/null
+    remove_own_container "$container" >/dev/null
   fi
   if [[ -e $state/finished ]]; then
     systemctl stop --no-block "$pod.service"

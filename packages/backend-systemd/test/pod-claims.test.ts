@@ -1,16 +1,10 @@
 /** The claims of a Pod keep their data: in a prune, on a device, and with a subPath. */
 
 import { describe, expect, test } from "vitest";
-import { eventually, PodHost, refOf, shell } from "./pod-support.ts";
+import { eventually, PodHost, refOf, runtimes, shell } from "./pod-support.ts";
 import { lookForSystemd } from "./support.ts";
 
 const problem = await lookForSystemd(true);
-
-/** Only the host's release has docker. */
-const runtimes =
-  process.env["ENGENHO_SYSTEMD"] === "current"
-    ? (["podman"] as const)
-    : (["podman", "docker"] as const);
 
 function withClaim(claimName: string, script: string, mount: object = { subPath: "db" }) {
   const volumeMounts = [{ name: "data", mountPath: "/data", ...mount }];
@@ -22,11 +16,7 @@ function withClaim(claimName: string, script: string, mount: object = { subPath:
 
 describe.skipIf(problem !== undefined).each(runtimes)("with %s", (runtime) => {
   const host = new PodHost(problem, runtime);
-  const must = async (command: string): Promise<string> => {
-    const result = await host.machine.run("sh", "-ec", command);
-    expect(result, command).toMatchObject({ code: 0 });
-    return result.output.trim();
-  };
+  const must = (command: string): Promise<string> => host.must(command);
   const directoryOf = (claim: string): Promise<string> =>
     must(`${runtime} volume inspect --format '{{.Mountpoint}}' default_${claim}`);
 

@@ -9,6 +9,10 @@ import type { PodStatus } from "../src/pods/pod-status.ts";
 
 export const image = "localhost/busybox:1";
 
+/** Only the host's release has docker. */
+export const runtimes: readonly ("podman" | "docker")[] =
+  process.env["ENGENHO_SYSTEMD"] === "current" ? ["podman"] : ["podman", "docker"];
+
 type Fields = Readonly<Record<string, unknown>>;
 
 export const refOf = (name: string, kind = "Pod"): ResourceRef => ({
@@ -77,6 +81,13 @@ export class PodHost {
 
   async sh(command: string): Promise<string> {
     return (await this.machine.run("sh", "-c", command)).output;
+  }
+
+  /** Like `sh`, for commands that must succeed. The output is trimmed. */
+  async must(command: string): Promise<string> {
+    const { code, output, complaint } = await this.machine.run("sh", "-ec", command);
+    assert.equal(code, 0, `${command}: ${output}${complaint}`);
+    return output.trim();
   }
 
   put(kind: string, name: string, fields: Fields) {
