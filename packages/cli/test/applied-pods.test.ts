@@ -85,4 +85,40 @@ describe.skipIf(!client || problem !== undefined)("a Pod", { timeout: 600_000 },
     await host.run("kubectl replace --force -f /tmp/good.yaml");
     await untilRuns(host, "good", 3);
   });
+
+  test("is not replaced by a patch that would empty its emptyDir or repeat its work", async () => {
+    const host = await boot();
+    const volumes = [{ name: "runs", hostPath: { path: "/srv/runs" } }, { name: "scratch" }];
+    const pods = [
+      pod("cache", "exec sleep 999", { volumes }),
+      pod("plain", "exec sleep 999"),
+      pod("job", "true", { restartPolicy: "Never" }),
+    ];
+    await host.write("/tmp/pods.json", pods.join("\n"));
+    await host.run("podman tag localhost/busybox:1 localhost/busybox:2");
+    await host.serve();
+    await host.run("kubectl create -f /tmp/pods.json");
+    await host.shows("kubectl get pods --no-headers | xargs", /Running.*Completed.*Running/);
+
+    const change = [{ op: "add", path: "/spec/containers/0/env", value: [{ name: "A" }] }];
+    const patch = (name: string): string =>
+      `kubectl patch pod ${name} --type=json -p '${JSON.stringify(change)}'`;
+    const setImage = (name: string): string =>
+      `kubectl set image pod/${name} main=localhost/busybox:2`;
+    for (const command of [patch("cache"), patch("job"), setImage("job")])
+      expect(await host.attempt(command), command).toEqual({
+        code: 1,
+        output: expect.stringContaining("kubectl replace --force"),
+      });
+    expect(await host.run("cat /srv/runs/* | wc -l")).toBe("3");
+
+    await host.run(`kubectl label pods --all a=b; ${setImage("cache")} && ${patch("plain")}`);
+    await untilRuns(host, "cache", 2);
+    await untilRuns(host, "plain", 2);
+    await untilRuns(host, "job", 1);
+    await host.run("systemctl stop serve");
+    await host.write("/tmp/cache.json", pod("cache", "exec sleep 998", { volumes }));
+    await host.run(`${apply} /tmp/cache.json`);
+    await untilRuns(host, "cache", 3);
+  });
 });
