@@ -15,7 +15,10 @@ export interface SupervisedBackendOptions extends UnitStoreOptions {
    * name.
    */
   readonly hostname?: string;
-  /** The container runtime. With docker, resource limits are refused. Default `podman`. */
+  /**
+   * The container runtime. With docker, resource limits are refused. Default: the runtime of the
+   * store's earlier Pods, or else `podman`.
+   */
   readonly runtime?: "podman" | "docker";
   /**
    * Required with docker: an image that only sleeps, such as Kubernetes' `pause`. Its container
@@ -28,7 +31,8 @@ export interface SupervisedBackendOptions extends UnitStoreOptions {
  * Opens a store of Pods, ConfigMaps and Secrets, and makes systemd run the Pods.
  *
  * @throws BackendError With the verb `open`: `unavailable` if there is no systemd,
- *   `permission_denied`, or `locked` if the store is already open. TypeError for an invalid option.
+ *   `permission_denied`, `locked` if the store is already open, or `conflict` if its Pods or claims
+ *   are in another runtime. TypeError for an invalid option.
  *
  * @example
  * const store = await createSupervisedBackend();
@@ -36,8 +40,9 @@ export interface SupervisedBackendOptions extends UnitStoreOptions {
 export async function createSupervisedBackend(
   options: SupervisedBackendOptions = {},
 ): Promise<StoreBackend> {
-  const { unitPrefix: prefix = "", hostname = hostnameOfMachine() } = options;
-  const runtime = chooseRuntime(options.runtime, options.pauseImage);
+  const { hostname = hostnameOfMachine(), runtime, pauseImage } = options;
+  // Invalid options are refused before anything is opened.
+  chooseRuntime(runtime, pauseImage);
   return await openUnits(options, {
     name: "supervised-systemd",
     folder: "supervised",
@@ -50,6 +55,6 @@ export async function createSupervisedBackend(
       names: "[a-z0-9]([-a-z0-9.]{0,98}[a-z0-9])?",
       ...(kind === "Pod" && { managed: "status" as const, uses: ["ConfigMap", "Secret"] }),
     })),
-    createSupervisor: async (parts) => new PodSupervisor(parts, { prefix, hostname, runtime }),
+    createSupervisor: async (parts) => new PodSupervisor(parts, hostname, { runtime, pauseImage }),
   });
 }

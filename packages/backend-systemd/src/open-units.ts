@@ -104,6 +104,7 @@ async function openDriver(
   const directory = options.directory ?? join(defaultHost.stateDirectory, folder);
   const bus = new Bus(defaultHost.socket);
   const manager = new Manager(bus);
+  let records: Records | undefined;
   try {
     const searchPath = (await manager.unitPath()).map((path) => join(root, path));
     const host = withUnitPath(defaultHost, searchPath);
@@ -113,7 +114,7 @@ async function openDriver(
       await mkdir(host.scratchDirectory, { recursive: true });
     }
     const kindNames = kinds.map(({ kind }) => kind);
-    const records = readOnly
+    records = readOnly
       ? await Records.openToRead(directory)
       : await Records.open(directory, kindNames);
     const files = new UnitFiles(host.unitDirectory, searchPath, records.id);
@@ -125,6 +126,7 @@ async function openDriver(
     const inspect = unitInspector(manager, host.journalArguments);
     const supervisor = await createSupervisor({
       root,
+      directory,
       host,
       manager,
       files,
@@ -139,6 +141,7 @@ async function openDriver(
     return new RecordDriver({ bus, records, supervisor, validator, stopTimeoutMs });
   } catch (error) {
     bus.close();
+    records?.close();
     throw BackendError.from(fileError(error, "open the store"), { backend: name, verb: "open" });
   }
 }

@@ -74,26 +74,43 @@ describe.skipIf(problem !== undefined)("with docker, a pod", () => {
     await expect.poll(() => store.live?.(ref)).toMatchObject({ object: { status } });
     await expect.poll(() => readLogs(store, ref)).toBe(text);
 
-    // An administrator's edits neither cause a refusal nor prevent one.
-    const unitFile = "/etc/systemd/system/default_printer.service";
-    await run(`sed -i 's/ docker.service//' ${unitFile}`);
     await store.apply("json", manifestOf("ConfigMap", "settings", { data: { a: "first" } }));
     await store.close();
 
-    // A colleague leaves out the runtime.
+    // A colleague leaves out the runtime, in a store whose release has not recorded it.
+    await run("rm /var/lib/engenho/supervised/_runtime");
+    await expect(
+      createSupervisedBackend({ root: own.root, runtime: "podman" }),
+    ).rejects.toMatchObject({ code: "conflict" });
     await using other = await createSupervisedBackend({ root: own.root, stopTimeoutMs: 60_000 });
-    const notRun = { "default_printer.service": expect.stringContaining("runtime=docker") };
-    expect(other.diagnostics()).toMatchObject({ notRun });
-    for (const manifest of [
-      manifestOf("Pod", "printer", { spec }),
-      manifestOf("Pod", "printer", { spec }, { labels: { a: "b" } }),
-      manifestOf("ConfigMap", "settings", { data: { a: "b" } }),
-    ]) {
-      const applied = other.apply("json", manifest);
-      await expect(applied).rejects.toMatchObject({ code: "conflict", outcome: "none" });
-    }
+    expect(other.diagnostics()["notRun"]).toEqual({});
+    const settings = "cat /var/lib/engenho/pods/default_printer.service/_run/container-main.conf";
+    expect(await run(settings)).toContain("a=first");
+    await other.delete({ ...ref, kind: "ConfigMap", name: "settings" });
+    expect(await run(settings)).not.toContain("a=first");
     await other.delete(ref);
     expect(await run("docker ps -aq; docker volume ls -q; ls /var/lib/engenho/pods")).toBe("");
+  });
+
+  test("is refused in a store with podman's claims, until its record is removed", async () => {
+    await using own = await startSystemd();
+    const options = { root: own.root, autoReload: false };
+    /** Applies and deletes a Pod, and returns the runtime that it had. */
+    const runtimeOf = async (requested: object, volumes: readonly object[] = []) => {
+      await using store = await createSupervisedBackend({ ...options, ...requested });
+      const spec = { volumes, containers: [shell("true")] };
+      const { ref } = await store.apply("json", manifestOf("Pod", "a", { spec }));
+      const { output } = await own.run("cat", "/etc/systemd/system/default_a.service");
+      await store.delete(ref);
+      return output.includes("docker.service") ? "docker" : "podman";
+    };
+    expect(await runtimeOf(docker)).toBe("docker");
+    expect(await runtimeOf({})).toBe("docker");
+    const claim = { name: "data", persistentVolumeClaim: { claimName: "data" } };
+    expect(await runtimeOf({ runtime: "podman" }, [claim])).toBe("podman");
+    await expect(runtimeOf(docker)).rejects.toMatchObject({ code: "conflict" });
+    await own.run("rm", "/var/lib/engenho/supervised/_runtime");
+    expect(await runtimeOf(docker)).toBe("docker");
   });
 
   test("requires pauseImage, and an unknown runtime is refused", async () => {

@@ -9,6 +9,7 @@ import { mkdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { replaceFile } from "@engenho/sdk/files";
 import { dataDirectory, type FinalPhase, sandboxUnitName } from "./pod.ts";
+import { chooseRuntime, type Runtime } from "./runtime.ts";
 
 /** One run of a container. Times are in microseconds since the epoch. */
 export interface Run {
@@ -131,6 +132,13 @@ export class PodDirectory {
    */
   installedSpec(): string | undefined {
     return this.#read("spec.json");
+  }
+
+  /** The runtime in the settings of the Pod's script. No other one can stop its containers. */
+  installedRuntime(): Runtime | undefined {
+    const settings = this.#read("../_run/pod.conf") ?? "";
+    const [, name, pauseImage] = /^runtime='(\w+)'\npause_image='(.*)'$/m.exec(settings) ?? [];
+    return name === undefined ? undefined : chooseRuntime(name, pauseImage);
   }
 
   async setInstalledSpec(json: Uint8Array): Promise<void> {

@@ -10,10 +10,15 @@ import {
 } from "@engenho/sdk";
 import { checkStoppable } from "../check-stoppable.ts";
 import { checkNamespace } from "../manifest.ts";
-import { endsWithin, finishDeletes, inBatches, OperationQueue, retryUntilAborted } from "../operations.ts";
+import {
+  endsWithin,
+  finishDeletes,
+  inBatches,
+  OperationQueue,
+  retryUntilAborted,
+} from "../operations.ts";
 import type { RecordedEntry } from "../records.ts";
 import type { Removal, Supervisor, SupervisorParts } from "../supervisor.ts";
-import { checkRuntime } from "./check-runtime.ts";
 import { type Configuration, readConfiguration } from "./configuration.ts";
 import { type Deletion, livePod } from "./live-pod.ts";
 import { openLogs } from "./logs.ts";
@@ -22,7 +27,6 @@ import {
   hostNameOf,
   isMarkedForDeletion,
   type Pod,
-  type PodContext,
   readPod,
   sandboxUnitName,
   wasCountedByJob,
@@ -30,9 +34,11 @@ import {
 import { PodDirectory } from "./pod-directory.ts";
 import { type Occasion, PodRunner } from "./pod-runner.ts";
 import { podScript } from "./pod-script.ts";
+import { claimVolumes } from "./render/mount-steps.ts";
 import { type PodFiles, renderPodFiles } from "./render/pod-files.ts";
 import { renderUnits } from "./render/units.ts";
 import { dnsLabel } from "./spec/patterns.ts";
+import { type RequestedRuntime, StoreRuntime } from "./store-runtime.ts";
 
 /** A stored Pod, or a deleted one that is still stopping. */
 interface TrackedPod {
@@ -54,7 +60,8 @@ const scriptAllowanceMs = 5_000;
 
 export class PodSupervisor implements Supervisor {
   readonly #parts: SupervisorParts;
-  readonly #context: PodContext;
+  readonly #hostname: string;
+  readonly #runtime: StoreRuntime;
   readonly #closing = new AbortController();
   readonly #runner: PodRunner;
   readonly #queue = new OperationQueue();
@@ -65,10 +72,15 @@ export class PodSupervisor implements Supervisor {
   readonly #notRun = new Map<string, string>();
   readonly #drift = new Map<string, ReadonlyMap<string, string>>();
 
-  constructor(parts: SupervisorParts, context: PodContext) {
+  /** @throws BackendError `conflict` if the store has another runtime. */
+  constructor(parts: SupervisorParts, hostname: string, requested: RequestedRuntime) {
     this.#parts = parts;
-    this.#context = context;
+    this.#hostname = hostname;
     this.#runner = new PodRunner(parts, this.#closing.signal);
+    const installed = this.#runner
+      .list()
+      .flatMap((name) => new PodDirectory(parts.root, name).installedRuntime() ?? []);
+    this.#runtime = new StoreRuntime(parts.directory, requested, installed);
   }
 
   async open(entries: readonly RecordedEntry[], damaged: readonly ResourceRef[]): Promise<void> {
@@ -99,12 +111,10 @@ export class PodSupervisor implements Supervisor {
     checkNamespace(entry.ref, dnsLabel);
     if (entry.ref.kind !== "Pod") {
       readConfiguration(entry);
-      for (const { pod } of this.#dependentsOf(entry.ref)) checkRuntime(pod, this.#parts.files);
       return [];
     }
-    const pod = readPod(entry, this.#context);
+    const pod = this.#readPod(entry);
     this.#runner.checkOwnership(pod);
-    checkRuntime(pod, this.#parts.files);
     // If a bundler has left out the script's files, this fails before the Pod is stored.
     podScript();
     await Promise.all(renderUnits(pod).map((unit) => this.#parts.validator.validate(unit)));
@@ -225,7 +235,16 @@ export class PodSupervisor implements Supervisor {
   }
 
   #nameOf(ref: ResourceRef): string {
-    return hostNameOf(ref, this.#context.prefix);
+    return hostNameOf(ref, this.#parts.prefix);
+  }
+
+  /** A Pod that the host has keeps its runtime, even if the store's is another. */
+  #readPod(entry: RecordedEntry): Pod {
+    const { prefix, root } = this.#parts;
+    const installed = new PodDirectory(root, this.#nameOf(entry.ref)).installedRuntime();
+    const isOther = installed !== undefined && installed.name !== this.#runtime.runtime.name;
+    const runtime = isOther ? installed : this.#runtime.runtime;
+    return readPod(entry, { hostname: this.#hostname, prefix, runtime });
   }
 
   #driftOf(ref: ResourceRef): ReadonlyMap<string, string> {
@@ -246,7 +265,7 @@ export class PodSupervisor implements Supervisor {
   }
 
   #track(entry: RecordedEntry): TrackedPod {
-    const tracked = { pod: readPod(entry, this.#context), dependencies: new Set<string>() };
+    const tracked = { pod: this.#readPod(entry), dependencies: new Set<string>() };
     this.#pods.set(tracked.pod.name, tracked);
     return tracked;
   }
@@ -278,7 +297,7 @@ export class PodSupervisor implements Supervisor {
       // the meantime.
       if (this.#pods.get(pod.name) !== tracked || tracked.deletion !== undefined) return [];
       const files = this.#render(tracked);
-      checkRuntime(pod, this.#parts.files);
+      await this.#runtime.record(claimVolumes(pod).length > 0);
       const notRun = await this.#runner.run(pod, files, occasion);
       if (notRun === undefined) this.#notRun.delete(pod.name);
       else this.#notRun.set(pod.name, notRun);
@@ -331,7 +350,11 @@ export class PodSupervisor implements Supervisor {
       await graceIsSet;
       if (tracked !== undefined && graceSeconds !== undefined)
         await this.#runner.allowGracePeriod(tracked.pod, graceSeconds);
-      await retryUntilAborted(() => this.#runner.remove(name, keepStatus), this.#closing.signal, onFailure);
+      await retryUntilAborted(
+        () => this.#runner.remove(name, keepStatus),
+        this.#closing.signal,
+        onFailure,
+      );
     });
   }
 

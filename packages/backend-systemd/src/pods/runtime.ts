@@ -1,4 +1,4 @@
-/** The container runtime of a store. */
+/** The container runtime of a Pod. */
 
 import { imageName } from "./spec/patterns.ts";
 
