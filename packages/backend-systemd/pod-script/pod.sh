@@ -14,6 +14,7 @@ source sandbox.sh
 source start.sh
 source stop.sh
 source probe.sh
+source http.sh
 
 data=${0%/_run/*}
 state=$data/_state

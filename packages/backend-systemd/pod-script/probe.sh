@@ -113,32 +113,3 @@ probe_tcp() {
   # shellcheck disable=SC2016 # The inner shell expands its arguments.
   timeout "$timeout" bash -c 'exec 3<>"/dev/tcp/$1/$2"' bash "$1" "$2" 2>/dev/null
 }
-
-# probe_http HOST PORT REQUEST. The request can contain a token, so it is not passed as an argument.
-probe_http() {
-  # shellcheck disable=SC2016 # The inner shell expands its arguments.
-  local exchange='exec 3<>"/dev/tcp/$1/$2" && cat >&3 && exec cat <&3'
-  printf %s "$3" | timeout "$timeout" bash -c "$exchange" bash "$1" "$2" 2>/dev/null | is_http_success
-}
-
-# As in Kubernetes, the certificate is not verified.
-probe_https() {
-  local host=$1
-  [[ $host != *:* ]] || host="[$host]"
-  printf %s "$3" | timeout "$timeout" openssl s_client -quiet -connect "$host:$2" 2>/dev/null | is_http_success
-}
-
-# Reads the start of the body too, so that the server does not see a reset connection.
-is_http_success() {
-  local protocol status
-  failure="no response within ${timeout}s, or no connection"
-  while read -r protocol status _; do
-    # Skip informational responses and their headers.
-    [[ $protocol == HTTP/* && $status != 1* ]] || continue
-    failure="HTTP status ${status:0:3}"
-    head -c 10240 >/dev/null
-    [[ $status == [23][0-9][0-9]* ]]
-    return
-  done
-  return 1
-}

@@ -77,6 +77,31 @@ describe.skipIf(problem !== undefined).concurrent("a probe", () => {
     expect(status).toMatchObject({ phase: "Running", containerStatuses: [{ restartCount: 0 }] });
   });
 
+  test("by HTTP follows redirects, except to another host", async () => {
+    const redirect = String.raw`#!/bin/sh
+printf 'HTTP/1.0 302 Found\r\nlocation: %s\r\n\r\n' "$(sed "s/HOST/$HTTP_HOST/" /tmp/to)"`;
+    const script = `cd /tmp; mkdir cgi-bin; echo "$0" >cgi-bin/go; chmod +x cgi-bin/go
+      echo /missing >to; echo >found; exec httpd -f -p 81`;
+    const readinessProbe = { httpGet: { port: 81, path: "/cgi-bin/go" }, ...patient };
+    await host.apply("moved", {
+      containers: [shell(script, { args: [redirect], readinessProbe })],
+    });
+    const expectFailure = (reason: string): Promise<void> =>
+      eventually(async () => expect((await host.status("moved")).message).toContain(reason));
+    await expectFailure("HTTP status 404");
+    for (const [good, bad, reason] of [
+      ["../found?a=b#c", "go", "stopped after 10 redirects"],
+      ["http://HOST/found", "//HOST/missing", "HTTP status 404"],
+      // Nothing listens there, in the machine's own network.
+      ["http://127.0.0.1:1/", "./../missing", "HTTP status 404"],
+    ] as const) {
+      await host.exec("moved", `echo '${good}' >/tmp/next; mv /tmp/next /tmp/to`);
+      await host.untilReady("moved");
+      await host.exec("moved", `echo '${bad}' >/tmp/next; mv /tmp/next /tmp/to`);
+      await expectFailure(reason);
+    }
+  });
+
   test("by HTTP sends its headers", async () => {
     const httpHeaders = [
       { name: "X-Token", value: "a 'b' $c" },
