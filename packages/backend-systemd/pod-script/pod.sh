@@ -7,6 +7,7 @@ export LC_ALL=C
 
 source state.sh
 source volume.sh
+source sub-path.sh
 source device.sh
 source holder.sh
 source names.sh

@@ -110,7 +110,8 @@ start_container() {
     finish_run "$name" 128 StartError
     return 128
   fi
-  if ! error=$("run_with_$runtime" 2>&1 >/dev/null); then
+  unpin_sub_paths
+  if ! error=$(pin_sub_paths 2>&1 && "run_with_$runtime" 2>&1 >/dev/null); then
     say "$error"
     write_state "$name.message" "$error"
     finish_run "$name" 128 StartError

@@ -57,6 +57,7 @@ remove_container() {
   else
     remove_own_container "$container" >/dev/null
   fi
+  unpin_sub_paths
   if [[ -e $state/finished ]]; then
     systemctl stop --no-block "$pod.service"
   elif "$has_run" && [[ ! -e $state/$name.done && $SERVICE_RESULT == success ]]; then

@@ -65,34 +65,3 @@ check_host_path() {
   [[ -z $2 ]] || echo "hostPath type check failed: $1 is not a ${2%OrCreate}"
   return 1
 }
-
-# check_inside VOLUME PATH: a container can create a link in a volume that points to the host's files.
-check_inside() {
-  local volume target
-  volume=$(realpath -e "$1") && target=$(realpath -m "$1/$2") || return 1
-  [[ $target/ != "${volume%/}"/* ]] || return 0
-  echo "the path $2 is a link that leaves its volume"
-  return 1
-}
-
-# make_sub_path VOLUME PATH IS-CLAIM. A claim's device has not been given to the fsGroup, so a new directory is.
-make_sub_path() {
-  local path=$1 part parts
-  check_inside "$1" "$2" || return 1
-  [[ ! -e $1/$2 ]] || return 0
-  IFS=/ read -r -d "" -a parts < <(printf '%s\0' "$2")
-  for part in "${parts[@]}"; do
-    path+=/$part
-    [[ -e $path ]] || { mkdir "$path" && chmod --reference="$1/" "$path"; } || return 1
-  done
-  if "$3" && [[ -n $fs_group ]]; then chgrp "+$fs_group" "$path" && chmod g+rwxs "$path"; fi
-  # A share may not let root do that.
-  return 0
-}
-
-# make_mount_point VOLUME PATH SOURCE
-make_mount_point() {
-  check_inside "$1" "$2" || return 1
-  [[ ! -e $1/$2 ]] || return 0
-  if [[ -d $3 ]]; then mkdir -p "$1/$2"; else mkdir -p "$(dirname "$1/$2")" && : >"$1/$2"; fi
-}

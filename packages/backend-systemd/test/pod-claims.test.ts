@@ -131,6 +131,30 @@ describe.skipIf(problem !== undefined).each(runtimes)("with %s", (runtime) => {
     },
   );
 
+  test.for(["directory", "file"])(
+    "a subPath that becomes a link while its container starts stays in the volume: %s",
+    async (name) => {
+      await must(`${runtime} volume create default_${name}`);
+      const directory = await directoryOf(name);
+      await must(`mkdir -p ${directory}/db /srv/decoy /usr/local/bin
+echo inside >${directory}/db/row; echo outside >/srv/decoy/row`);
+      // The wrapper does what another container of the volume could do at that moment.
+      const wrapper = `/usr/local/bin/${runtime}`;
+      await must(`cat >${wrapper} <<'END'
+#!/bin/sh
+case "$*" in *--name=default_${name}_main*) cd ${directory}; mv db moved; ln -s /srv/decoy db; cd / ;; esac
+exec /usr/bin/${runtime} "$@"
+END
+chmod +x ${wrapper}`);
+      const mount = name === "file" ? { subPath: "db/row", mountPath: "/data/row" } : undefined;
+      const output = await host.output(name, withClaim(name, "cat /data/row", mount));
+      await must(`rm ${wrapper}; test -L ${directory}/db`);
+      expect(output).toBe("inside\n");
+      await host.store.delete(refOf(name));
+      expect(await must(`ls /run/engenho/sub-paths; cat ${directory}/moved/row`)).toBe("inside");
+    },
+  );
+
   if (runtime === "docker") return;
 
   test("podman's commands work on the pod of a Pod with a claim", async () => {

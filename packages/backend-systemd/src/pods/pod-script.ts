@@ -19,5 +19,7 @@ export function podScript(): string {
 
 function withSourcedFiles(name: string): string {
   const text = readFileSync(new URL(`../../pod-script/${name}`, import.meta.url), "utf8");
-  return text.replaceAll(/^source (\w+\.sh)$/gm, (_, sourced: string) => withSourcedFiles(sourced));
+  return text.replaceAll(/^source ([\w-]+\.sh)$/gm, (_, sourced: string) =>
+    withSourcedFiles(sourced),
+  );
 }

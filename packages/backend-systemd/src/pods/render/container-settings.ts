@@ -11,6 +11,7 @@ import {
   type MountPoint,
   mountPointsOf,
   mountSteps,
+  pinSteps,
   relabel,
   type ResolvedMount,
 } from "./mount-steps.ts";
@@ -82,6 +83,7 @@ export function renderContainerSettings(
     // which calls only `prepare_mounts`. So that must use no function that the script lacks.
     steps("prepare_mounts", mountSteps(pod, mounts)),
     steps("each_claim", claimSteps(pod, mounts)),
+    steps("pin_sub_paths", pinSteps(pod, mounts)),
     probeFunctions(pod, container),
   ].join("");
   return { text, variables, mountPoints: mountPointsOf(mounts), problems };

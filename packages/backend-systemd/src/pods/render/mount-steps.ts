@@ -61,6 +61,15 @@ export function mountSteps(pod: Pod, mounts: readonly ResolvedMount[]): readonly
   return [...sources, ...points];
 }
 
+/** The steps right before a container is created. No container can write to a volume of files. */
+export function pinSteps(pod: Pod, mounts: readonly ResolvedMount[]): readonly string[] {
+  return mounts
+    .filter(({ volume, subPath }) => subPath !== undefined && volume.type !== "files")
+    .map((mount) =>
+      call("pin_sub_path", volumeDirectory(pod, mount.volume), sourcePath(pod, mount)),
+    );
+}
+
 /** Calls the function in `$1` for each claim that a container mounts. */
 export function claimSteps(pod: Pod, mounts: readonly ResolvedMount[]): readonly string[] {
   return [...new Set(mounts.map(({ volume }) => volume))].flatMap((volume) =>
