@@ -138,7 +138,7 @@ async function openDriver(
       readOnly,
       stopTimeoutMs,
     });
-    return new RecordDriver({ bus, records, supervisor, validator, stopTimeoutMs });
+    return new RecordDriver({ bus, files, records, supervisor, validator, stopTimeoutMs });
   } catch (error) {
     bus.close();
     records?.close();

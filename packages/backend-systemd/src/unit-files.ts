@@ -7,6 +7,7 @@ import { createHash } from "node:crypto";
 import fs from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
 import { promisify } from "node:util";
+import { ChangedDirectories } from "./changed-directories.ts";
 import type { Unit } from "./unit.ts";
 
 const fsync = promisify(fs.fsync);
@@ -35,6 +36,7 @@ export class UnitFiles {
   readonly searchPath: readonly string[];
   readonly #directory: string;
   readonly #mark: string;
+  readonly #changed = new ChangedDirectories();
 
   constructor(directory: string, searchPath: readonly string[], storeId: string) {
     this.#directory = directory;
@@ -77,9 +79,8 @@ export class UnitFiles {
   }
 
   /**
-   * Replaces the file atomically. Like `systemctl enable`, this does not fsync the directory: files
-   * that a power loss removes are written again when the store is opened. The name may be that of a
-   * drop-in: `web.service.d/limits.conf`.
+   * Replaces the file atomically. It is durable shortly afterwards, or after `sync`. The name may
+   * be that of a drop-in: `web.service.d/limits.conf`.
    */
   async write({ name, text }: Unit, revision: string): Promise<void> {
     const path = join(this.#directory, name);
@@ -97,6 +98,19 @@ export class UnitFiles {
       fs.closeSync(file);
     }
     fs.renameSync(temporary, path);
+    this.noteChange(path);
+  }
+
+  /** Call this after a file or link has been created or removed, to make that durable. */
+  noteChange(path: string): void {
+    this.#changed.add(dirname(path));
+    // The file's own directory may have come or gone with it.
+    this.#changed.add(this.#directory);
+  }
+
+  /** Resolves when every earlier change of a file or link is durable. */
+  sync(): Promise<void> {
+    return this.#changed.sync();
   }
 
   /** Creates the unit's links. Having systemd do it is slower, and would require a reload. */
@@ -105,6 +119,7 @@ export class UnitFiles {
       fs.mkdirSync(dirname(path), { recursive: true });
       fs.rmSync(path, { force: true });
       fs.symlinkSync(relative(dirname(path), join(this.#directory, unit.name)), path);
+      this.noteChange(path);
     }
   }
 
@@ -119,6 +134,7 @@ export class UnitFiles {
     const path = join(this.#directory, name);
     if (lstat(path) === undefined) return;
     fs.rmSync(path);
+    this.noteChange(path);
     const isLastDropIn = name.includes("/") && fs.readdirSync(dirname(path)).length === 0;
     if (isLastDropIn) fs.rmdirSync(dirname(path));
   }

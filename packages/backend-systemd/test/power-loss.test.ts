@@ -3,12 +3,12 @@
  * its unit.
  */
 
-import { existsSync, globSync, readFileSync } from "node:fs";
+import { existsSync, globSync, mkdirSync, readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { startSystemd } from "@engenho/testbed";
 import { expect, test } from "vitest";
 import { mountDisk } from "./real-disk.ts";
-import { openStore, problem, service, unit } from "./support.ts";
+import { daemon, openStore, problem, service, unit } from "./support.ts";
 
 const rounds = process.env["SOAK"] === "true" ? 20 : 2;
 /** Two rounds for each test, so that the time limit does not depend on the number of rounds. */
@@ -67,5 +67,34 @@ test.skipIf(problem !== undefined).for(cases)(
         allowed.set(name, [stored[0]]);
       }
     }
+  },
+);
+
+test.skipIf(problem !== undefined).for(["ext4", "xfs"] as const)(
+  "a boot finds the unit files of a closed store without another open: %s",
+  async (type, { skip }) => {
+    skip(process.env["CI"] !== "true" && !existsSync("/usr/sbin/xfs_io"), "xfsprogs is missing");
+    const disk = await mountDisk(type);
+    await using machine = await startSystemd();
+    // The units are on that disk, and the records are not.
+    const units = join(disk.path, "etc/systemd/system");
+    mkdirSync(units, { recursive: true });
+    symlinkSync(join(machine.root, "run"), join(disk.path, "run"));
+    const store = await openStore({ root: disk.path, autoReload: false });
+    for (const name of ["changed", "deleted"]) await store.apply("json", daemon(name, "1"));
+    await store.apply("json", daemon("changed", "2"));
+    await store.apply("json", daemon("new"));
+    await store.delete(service("deleted"));
+    await store.close();
+    await disk.cutPower();
+    await disk.restorePower();
+
+    expect(globSync("**/*.service", { cwd: units }).toSorted()).toEqual([
+      "changed.service",
+      "new.service",
+      "testbed.target.wants/changed.service",
+      "testbed.target.wants/new.service",
+    ]);
+    expect(readFileSync(join(units, "changed.service"), "utf8")).toContain("sleep 2");
   },
 );

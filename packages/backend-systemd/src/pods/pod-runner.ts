@@ -1,8 +1,6 @@
 /** Installs, updates and removes a Pod's units and files. */
 
-import { dirname, join } from "node:path";
 import { DecimalNumber, ForeignObjectError } from "@engenho/sdk";
-import { syncDirectory } from "@engenho/sdk/internal";
 import type { SupervisorParts } from "../supervisor.ts";
 import type { Unit } from "../unit.ts";
 import { ClaimHolder } from "./claim-holder.ts";
@@ -300,13 +298,12 @@ export class PodRunner {
   }
 
   async #enable(main: Unit): Promise<void> {
-    const { files, host } = this.#parts;
+    const { files } = this.#parts;
     if (files.missingLinks(main).length === 0) return;
     files.enable(main);
     // A link that a power loss removes would look like the work of an administrator, and would not
     // be restored.
-    for (const link of main.links) await syncDirectory(dirname(join(host.unitDirectory, link)));
-    await syncDirectory(host.unitDirectory);
+    await files.sync();
   }
 
   /**

@@ -50,6 +50,7 @@ export class UnitLinks {
       fs.mkdirSync(dirname(path), { recursive: true });
       fs.rmSync(path, { force: true });
       fs.symlinkSync(this.#target(unit, dirname(path)), path);
+      this.#parts.files.noteChange(path);
     }
   }
 
@@ -91,6 +92,7 @@ export class UnitLinks {
 
   #remove(path: string): void {
     fs.rmSync(path, { force: true });
+    this.#parts.files.noteChange(path);
     const parent = dirname(path);
     if (parent !== this.#directory && fs.readdirSync(parent).length === 0) fs.rmdirSync(parent);
   }
