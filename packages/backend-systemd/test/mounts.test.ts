@@ -94,6 +94,7 @@ describe.skipIf(problem !== undefined)("a tmpfs with files", () => {
     await fill(store, "srv-b", "size=1M");
     await store.apply("json", tmpfs("srv-b", "size=1M", { Requires: "setup.service" }));
     expect((await store.apply("json", setup("second"))).warnings).toEqual([wouldEmpty]);
+    await expect(store.restore(await store.snapshot())).rejects.toThrow("would empty");
     const automount = unit("Automount", "srv-b", { Automount: { Where: "/srv/b" }, ...enabled });
     expect((await store.apply("json", automount)).warnings).toEqual([wouldEmpty]);
     await expectKept("srv-b");
