@@ -3,6 +3,7 @@
 import fs from "node:fs";
 import { join } from "node:path";
 import { encodeEnvelope, encodeSnapshot } from "@engenho/sdk";
+import { snapshotWithFacts } from "@engenho/sdk/internal";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { PodSupervisor } from "../src/pods/pod-supervisor.ts";
 import { eventually, manifest, PodHost, refOf, shell } from "./pod-support.ts";
@@ -89,6 +90,25 @@ describe.skipIf(problem !== undefined)("a restore", () => {
     expect({ state, lastState }).toEqual({ state: unknown, lastState: {} });
     expect(await host.store.live?.(refOf("counted"))).toMatchObject({ ready: null });
     await expect(host.logs("counted", { follow: true })).rejects.toThrow("ContainerStatusUnknown");
+  });
+
+  test("skips the Pods that had finished in a snapshot with facts", async () => {
+    const waiting = { containers: [shell("sleep 1000d")] };
+    await restore(snapshotOf(["ended", {}], ["unfinished", {}, waiting]));
+    expect(await runsOf("ended")).toBe(1);
+    await host.open(true);
+    const { bytes, facts } = await snapshotWithFacts(host.store);
+    expect(facts).toEqual({ finished: [refOf("ended")] });
+    await host.open();
+    await restore(snapshotOf());
+
+    const [onSkipped, onWarning] = [vi.fn<() => void>(), vi.fn<() => void>()];
+    await host.store.restore(bytes, { facts, onSkipped, onWarning });
+    expect([onSkipped.mock.calls, onWarning.mock.calls]).toEqual([[[refOf("ended")]], []]);
+    await eventually(async () => expect((await host.status("unfinished")).phase).toBe("Running"));
+    expect(await runsOf("ended")).toBe(1);
+    await host.store.restore(bytes, { facts, runFinished: true });
+    expect(await runsOf("ended")).toBe(2);
   });
 
   test("leaves a counted Pod stopped and in order, even without its ConfigMap", async () => {

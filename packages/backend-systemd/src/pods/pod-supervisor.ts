@@ -6,6 +6,7 @@ import {
   type LogSelection,
   referenceKey,
   type ResourceRef,
+  type SnapshotFacts,
   type StoredEntry,
 } from "@engenho/sdk";
 import { checkStoppable } from "../check-stoppable.ts";
@@ -107,7 +108,11 @@ export class PodSupervisor implements Supervisor {
     return kind === "Pod" ? 1 : 0;
   }
 
-  async check(entry: StoredEntry, restored?: readonly StoredEntry[]): Promise<readonly string[]> {
+  async check(
+    entry: StoredEntry,
+    restored?: readonly StoredEntry[],
+    facts: SnapshotFacts = {},
+  ): Promise<readonly string[]> {
     checkNamespace(entry.ref, dnsLabel);
     if (entry.ref.kind !== "Pod") {
       readConfiguration(entry);
@@ -122,7 +127,7 @@ export class PodSupervisor implements Supervisor {
     const undone = [...this.#driftOf(entry.ref)].map(
       ([unit, drift]) => `the restore repairs ${unit}: ${drift}`,
     );
-    return [...pod.warnings, ...undone, ...this.#restoreWarnings(pod)];
+    return [...pod.warnings, ...undone, ...this.#restoreWarnings(pod, facts)];
   }
 
   hasDrifted(ref: ResourceRef): boolean {
@@ -253,15 +258,19 @@ export class PodSupervisor implements Supervisor {
     return isStored ? this.#runner.drift(tracked.pod) : new Map();
   }
 
-  /** Only the host that ran a Pod knows whether it has finished. */
-  #restoreWarnings(pod: Pod): readonly string[] {
+  /** Says so if a Pod may run again, or will not run at all. */
+  #restoreWarnings(pod: Pod, { finished }: SnapshotFacts): readonly string[] {
     const isLeaving = this.#pods.get(pod.name)?.deletion !== undefined;
     if (pod.spec.restartPolicy === "Always" || isMarkedForDeletion(pod)) return [];
     if (pod.exportedPhase !== undefined) return [];
     if (!isLeaving && !this.#runner.isNew(pod)) return [];
-    return wasCountedByJob(pod)
-      ? ["its Job has counted it, so it does not run again, and shows as ContainerStatusUnknown"]
-      : ["it runs even if it had finished, because a snapshot does not record that"];
+    if (wasCountedByJob(pod))
+      return [
+        "its Job has counted it, so it does not run again, and shows as ContainerStatusUnknown",
+      ];
+    return finished === undefined
+      ? ["it runs even if it had finished, because the source does not record that"]
+      : [];
   }
 
   #track(entry: RecordedEntry): TrackedPod {
