@@ -21,6 +21,7 @@ afterAll(() => tables?.close());
 
 const cluster = postgresServer && (await startPostgres(postgresServer));
 afterAll(() => cluster?.close());
+await cluster?.sql("CREATE ROLE reader LOGIN IN ROLE pg_read_all_data");
 
 /** Loads a dump into a new PostgreSQL database, and returns its address. */
 async function loadDump(dump: string): Promise<string> {
@@ -30,6 +31,20 @@ async function loadDump(dump: string): Promise<string> {
   const address = new URL("shop", cluster.address).href;
   execFileSync(cluster.psql, ["-qX", "-v", "ON_ERROR_STOP=1", address], { input: dump });
   return address;
+}
+
+/** Expects that a role is refused if row-level security hides the store's Secrets from it. */
+async function expectCounted(address: string): Promise<void> {
+  assert(cluster);
+  const policy = `ALTER TABLE engenho.engenho_entries ENABLE ROW LEVEL SECURITY;
+    DROP POLICY IF EXISTS partial ON engenho.engenho_entries;
+    CREATE POLICY partial ON engenho.engenho_entries USING (key NOT LIKE '%Secret%')`;
+  execFileSync(cluster.psql, ["-qX", "-c", policy, address], { stdio: "pipe" });
+  const opening = openStore(`${address}?user=reader`, { create: false });
+  await expect(opening).rejects.toMatchObject({
+    code: "permission_denied",
+    reason: expect.stringContaining("row-level security"),
+  });
 }
 
 describe.for(standardRecordings(repository))("the release $name", ({ directory }) => {
@@ -46,8 +61,10 @@ describe.for(standardRecordings(repository))("the release $name", ({ directory }
   });
 
   test.skipIf(!postgresServer)("the etcd face serves its PostgreSQL store", async () => {
-    const { dump, keys, snapshot } = readData(directory, "postgres");
-    await using store = await openStore(await loadDump(dump), { create: false });
+    const { dump, keys, entryCount, snapshot } = readData(directory, "postgres");
+    const address = await loadDump(dump);
+    if (entryCount !== undefined) await expectCounted(address);
+    await using store = await openStore(address, { create: false });
     await expectSnapshot(store, Buffer.from(snapshot, "base64"));
     await using face = await createEtcdFace(store);
     using client = new Client(face.url);
@@ -56,6 +73,7 @@ describe.for(standardRecordings(repository))("the release $name", ({ directory }
       expect(await client.get(key), key).toMatchObject({ modRevision: revision });
     }
     expect(await client.put("/bootstrap/new", "value")).toBeGreaterThan(keys.at(-1).revision);
+    await expectCounted(address);
   });
 });
 

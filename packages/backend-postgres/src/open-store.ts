@@ -68,8 +68,11 @@ function createDriver(settings: Settings, create: boolean): Driver {
   const driver = withPolling(
     {
       async load(signal) {
-        if (!isPrepared) await prepareStore(forReads, settings, create);
-        isPrepared = true;
+        if (!isPrepared) {
+          const { hasCountColumns } = await prepareStore(forReads, settings, create);
+          if (!hasCountColumns) writer.addCountBeforeWriting();
+          isPrepared = true;
+        }
         return await reader.load(signal).catch(readFailed);
       },
       ...batchWrites((writes) => writer.writeMany(writes).then(announce)),

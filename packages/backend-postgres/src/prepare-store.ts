@@ -6,7 +6,8 @@ import { escapeIdentifier } from "pg";
 import type { Settings } from "./client/address.ts";
 import type { Connection } from "./client/connection.ts";
 import { stateOf } from "./client/errors.ts";
-import { clockPosition, definitions, schemaVersion } from "./schema.ts";
+import { clockPosition } from "./procedure.ts";
+import { definitions, schemaVersion } from "./schema.ts";
 
 /** The SQLSTATEs of a client that another has beaten to creating the same thing. */
 const lostRaces = new Set<string | undefined>(["23505", "40001", "42710", "42P06", "42P07"]);
@@ -14,15 +15,21 @@ const lostRaces = new Set<string | undefined>(["23505", "40001", "42710", "42P06
 /** One attempt may lose the race for the tables, and one that for the row. */
 const maxAttempts = 4;
 
+interface PreparedStore {
+  /** False in a schema that an earlier release created. */
+  readonly hasCountColumns: boolean;
+}
+
 /** @throws BackendError `not_found`, or `unsupported` for the tables of a newer release. */
 export async function prepareStore(
   connection: Connection,
   settings: Settings,
   create: boolean,
-): Promise<void> {
+): Promise<PreparedStore> {
   for (let attempt = 1; ; attempt++) {
     try {
-      if (await findStore(connection, settings, create)) return;
+      const found = await findStore(connection, settings, create);
+      if (found !== undefined) return found;
       const place = `the schema "${settings.schema}" of the database "${settings.database}"`;
       throw new BackendError(
         "not_found",
@@ -39,7 +46,7 @@ async function findStore(
   connection: Connection,
   settings: Settings,
   create: boolean,
-): Promise<boolean> {
+): Promise<PreparedStore | undefined> {
   const schema = escapeIdentifier(settings.schema);
   const [found] = await connection.query<{ has_schema: boolean; has_tables: boolean }>(
     `SELECT pg_is_in_recovery() AS standby, to_regnamespace($1) IS NOT NULL AS has_schema,
@@ -47,7 +54,7 @@ async function findStore(
     [schema],
   );
   if (found?.has_tables !== true) {
-    if (!create) return false;
+    if (!create) return undefined;
     // One message is one transaction. Of several clients, all but one fail at its start.
     await connection.query(
       `${found?.has_schema === true ? "" : `CREATE SCHEMA ${schema};`}
@@ -66,13 +73,19 @@ async function findStore(
     const problem = `the schema ${schema} has version ${format?.version}, and this release supports version ${schemaVersion}`;
     throw new BackendError("unsupported", `${problem}: upgrade @engenho/backend-postgres`);
   }
-  const rows = await connection.query(`SELECT FROM ${schema}.engenho_stores WHERE store = $1`, [
-    settings.store,
-  ]);
-  if (rows.length > 0 || !create) return rows.length > 0;
+  const findRow = async (): Promise<PreparedStore | undefined> => {
+    const [row] = await connection.query<PreparedStore>(
+      `SELECT to_jsonb(head) ? 'entry_count' AS "hasCountColumns"
+       FROM ${schema}.engenho_stores AS head WHERE store = $1`,
+      [settings.store],
+    );
+    return row;
+  };
+  const existing = await findRow();
+  if (existing !== undefined || !create) return existing;
   await connection.query(
     `INSERT INTO ${schema}.engenho_stores VALUES ($1, ${clockPosition}, $2) ON CONFLICT DO NOTHING`,
     [settings.store, randomBytes(8).toString("hex")],
   );
-  return true;
+  return await findRow();
 }

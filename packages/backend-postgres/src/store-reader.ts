@@ -12,6 +12,7 @@ import { PageSize } from "@engenho/sdk/internal";
 import { escapeIdentifier } from "pg";
 import type { Settings } from "./client/address.ts";
 import type { Connection } from "./client/connection.ts";
+import { expectedEntries, hiddenEntries } from "./entry-count.ts";
 import { entryOf, referenceOf, revisionOf, storeRemoved } from "./rows.ts";
 
 const pageRecords = 1_000;
@@ -20,6 +21,11 @@ const maxPageBytes = 2 * 1024 * 1024;
 interface HeadRow {
   readonly position: string;
   readonly commit_id: string;
+}
+
+interface CountedHeadRow extends HeadRow {
+  /** Null if there is no current count, or if no policy applies to this role. */
+  readonly expected: number | null;
 }
 
 interface EntryRow {
@@ -48,14 +54,19 @@ export class StoreReader {
     this.#store = store;
   }
 
-  /** One statement sees one snapshot, and the server streams its rows. */
+  /**
+   * One statement sees one snapshot, and the server streams its rows.
+   *
+   * @throws BackendError `permission_denied` if row-level security hides entries.
+   */
   async load(signal: AbortSignal | undefined): Promise<LoadedStore> {
-    const rows = await this.#connection.query<HeadRow | EntryRow>(
+    const rows = await this.#connection.query<CountedHeadRow | EntryRow>(
       `SELECT pg_is_in_recovery() AS standby, position, commit_id,
+         ${expectedEntries(this.#schema, "head")} AS expected,
          NULL AS key, NULL AS revision, NULL AS envelope
-       FROM ${this.#schema}.engenho_stores WHERE store = $1
+       FROM ${this.#schema}.engenho_stores AS head WHERE store = $1
        UNION ALL
-       SELECT pg_is_in_recovery(), NULL, NULL, key, revision, envelope
+       SELECT pg_is_in_recovery(), NULL, NULL, NULL, key, revision, envelope
        FROM ${this.#schema}.engenho_entries WHERE store = $1`,
       [this.#store],
       { signal },
@@ -63,7 +74,10 @@ export class StoreReader {
     const entries = rows
       .filter((row) => row.position === null)
       .map(({ key, revision, envelope }) => entryOf(key, revision, envelope));
-    return { ...headOf(rows.find((row) => row.position !== null)), entries, consistent: true };
+    const head = rows.find((row) => row.position !== null);
+    const expected = head?.expected ?? 0;
+    if (entries.length < expected) throw hiddenEntries(entries.length, expected);
+    return { ...headOf(head), entries, consistent: true };
   }
 
   async latest(signal: AbortSignal): Promise<LogHead> {

@@ -6,8 +6,9 @@ import { escapeIdentifier, escapeLiteral } from "pg";
 import type { Settings } from "./client/address.ts";
 import type { Connection } from "./client/connection.ts";
 import { schemaRenamed } from "./client/errors.ts";
+import { tryToDefineCounting } from "./entry-count.ts";
+import { procedureMark } from "./procedure.ts";
 import { keyOf, revisionOf, storeRemoved } from "./rows.ts";
-import { procedureMark } from "./schema.ts";
 
 /** A restore is uploaded in statements of about this many bytes. */
 const partBytes = 4 * 1024 * 1024;
@@ -53,6 +54,7 @@ export class StoreWriter {
   readonly #isOwnProcedure: string;
   readonly #callText: string;
   #commits = 0;
+  #mustAddCount = false;
   #fence = 0;
   /** The fence of a request that has failed and might still commit. */
   #lostAt: number | undefined;
@@ -68,6 +70,11 @@ export class StoreWriter {
     // store's name, it changes nothing.
     const store = `CASE WHEN ${enableWarnings} AND ${this.#isOwnProcedure} THEN $1::text END`;
     this.#callText = `CALL ${procedure}(${store}, $2, $3, $4, false, $5, $6, $7, $8, $9, $10, NULL)`;
+  }
+
+  /** Makes the next write first try to add the count to a schema that lacks it. */
+  addCountBeforeWriting(): void {
+    this.#mustAddCount = true;
   }
 
   async writeMany(writes: readonly BatchedWrite[]): Promise<readonly (Written | "conflict")[]> {
@@ -119,6 +126,7 @@ export class StoreWriter {
 
   async #commit(request: Request): Promise<Commit> {
     await this.fenceLostRequest();
+    if (this.#mustAddCount) await this.#addCount();
     for (;;) {
       const fence = this.#fence;
       try {
@@ -131,6 +139,12 @@ export class StoreWriter {
         throw error;
       }
     }
+  }
+
+  async #addCount(): Promise<void> {
+    this.#mustAddCount = false;
+    // The write works without a count, and reports an outage itself.
+    await this.#connection.query(tryToDefineCounting(this.#schema)).catch(() => {});
   }
 
   /** Returns undefined, and has changed nothing, if the store has another fence. */

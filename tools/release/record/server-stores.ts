@@ -28,6 +28,12 @@ interface RecordedKey {
   readonly revision: number;
 }
 
+interface RecordedPostgres extends RecordedDatabase {
+  readonly keys: readonly RecordedKey[];
+  /** The count in the store's row. Releases up to 0.11.0 have none. */
+  readonly entryCount: number;
+}
+
 /** The tables of `createSqlPlugin`, as the SQL template writes them on MySQL. */
 export async function recordSqlTables(programs: string): Promise<RecordedDatabase> {
   await using database = await startMysql(await findServer(mysql));
@@ -49,9 +55,7 @@ export async function recordPostgresTemplate(programs: string): Promise<Recorded
 }
 
 /** A store of the PostgreSQL backend that an etcd face has served. */
-export async function recordPostgres(): Promise<
-  RecordedDatabase & { readonly keys: readonly RecordedKey[] }
-> {
+export async function recordPostgres(): Promise<RecordedPostgres> {
   await using database = await startPostgres(await findServer(postgres));
   await using store = await openStore(database.address);
   const large = manifestOf("ConfigMap", "large", { text: "x".repeat(20_000) });
@@ -68,7 +72,11 @@ export async function recordPostgres(): Promise<
     for (const [key, value] of Object.entries(values))
       keys.push({ key, value, revision: await client.put(key, value) });
   }
-  return { dump: await pgDump(database), keys, snapshot: await snapshotOf(store) };
+  const counted =
+    "SELECT entry_count FROM engenho.engenho_stores WHERE counted_position = position";
+  const entryCount = Number(await database.sql(counted));
+  if (entryCount === 0) throw new Error("the PostgreSQL store has no valid count to record");
+  return { dump: await pgDump(database), keys, entryCount, snapshot: await snapshotOf(store) };
 }
 
 function pgDump({ psql, address }: Postgres): Promise<string> {
