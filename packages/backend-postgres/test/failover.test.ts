@@ -2,13 +2,26 @@
 
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { findServer, pgbouncer, serverForTests, startPgBouncer } from "@engenho/testbed";
+import { postgresSchemaSql } from "@engenho/backend-postgres";
+import {
+  findServer,
+  oldestPostgres,
+  pgbouncer,
+  serverForTests,
+  startPgBouncer,
+  startPostgres,
+} from "@engenho/testbed";
 import { checkTwoServers, startRelay, startServing } from "@engenho/testbed/faults";
-import { describe, expect, onTestFinished, test } from "vitest";
+import { Client } from "pg";
+import { assert, describe, expect, onTestFinished, test } from "vitest";
 import { manifest, names, open, patiently, put, server, start } from "./support.ts";
 
 const isSoak = process.env["SOAK"] === "true";
 const pooler = await serverForTests(pgbouncer);
+const servers = [
+  { age: "newest", found: server },
+  { age: "oldest", found: await serverForTests(oldestPostgres) },
+].filter(({ found }) => found !== undefined);
 
 interface ConfigMap {
   readonly metadata: { readonly name: string; readonly resourceVersion: string };
@@ -92,6 +105,37 @@ describe.skipIf(server === undefined)("on a real PostgreSQL", { timeout: 300_000
       await expect.poll(one.output, patiently).toContain("acknowledged writes may be lost");
     }
   });
+
+  test.for(servers)(
+    "a logical replica on the $age server is a standby while its subscription is enabled",
+    async ({ found }) => {
+      assert(found);
+      await using database = await startPostgres(found, { settings: { wal_level: "logical" } });
+      await database.sql("CREATE ROLE app LOGIN");
+      await database.sql("CREATE DATABASE replica");
+      const at = (name: string): string => `${database.address}?user=app&dbname=${name}`;
+      const replica = new Client(new URL("replica", database.address).href);
+      await replica.connect();
+      replica.on("error", () => {});
+      const script = postgresSchemaSql({ writer: "app" });
+      await replica.query(script + postgresSchemaSql({ schema: "own", writer: "app" }));
+      await database.sql(`${script} CREATE PUBLICATION stores FOR TABLE engenho.engenho_stores`);
+      // A subscription cannot create a slot on its own server.
+      await database.sql("SELECT pg_create_logical_replication_slot('stores', 'pgoutput')");
+      await replica.query(`CREATE SUBSCRIPTION stores CONNECTION '${database.address}'
+        PUBLICATION stores WITH (create_slot = false, copy_data = false)`);
+
+      await expect(open(at("replica"))).rejects.toMatchObject({
+        code: "unavailable",
+        reason: expect.stringContaining("logical replica"),
+      });
+      await put(await open(at("postgres")), "a");
+      await put(await open(`${at("replica")}&schema=own`), "a");
+      await replica.query("ALTER SUBSCRIPTION stores DISABLE");
+      await put(await open(`${at("replica")}&store=promoted`), "a");
+      await replica.end();
+    },
+  );
 
   test("after a host has gone silent, the next one is tried first", async () => {
     await using database = await start();

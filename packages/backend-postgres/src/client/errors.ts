@@ -77,6 +77,13 @@ export function notPrimary(): BackendError {
   return new BackendError("unavailable", reason, { outcome: "none" });
 }
 
+/** It accepts writes, but they never reach the publisher, and can stop the replication. */
+export function logicalReplica(): BackendError {
+  const reason =
+    "the database is a logical replica of these tables: add its publisher to the hosts of the address, or to make it the primary, run ALTER SUBSCRIPTION with DISABLE";
+  return new BackendError("unavailable", reason, { outcome: "none" });
+}
+
 export function notReplicated(): BackendError {
   const reason =
     "the primary has committed, but no synchronous standby has confirmed it: check the standbys";
