@@ -86,7 +86,7 @@ function createDriver(settings: Settings, create: boolean): Driver {
     {
       async latest(signal) {
         // The SDK asks this to learn the outcome of a failed write, so that outcome must be final.
-        await writer.fenceLostRequest(signal);
+        await writer.settleLostRequest(signal);
         return await reader.latest(signal).catch(readFailed);
       },
       readAfter: (position, signal) => reader.readAfter(position, signal).catch(readFailed),

@@ -5,8 +5,10 @@ import { BackendError, type BatchedWrite, type StoredEntry, type Written } from 
 import { escapeIdentifier, escapeLiteral } from "pg";
 import type { Settings } from "./client/address.ts";
 import type { Connection } from "./client/connection.ts";
-import { schemaRenamed } from "./client/errors.ts";
+import { rootStateOf, schemaRenamed } from "./client/errors.ts";
+import type { ServerProcess } from "./client/examine.ts";
 import { tryToDefineCounting } from "./entry-count.ts";
+import { isOutcomeFinal, type LostRequest } from "./lost-request.ts";
 import { procedureMark } from "./procedure.ts";
 import { keyOf, revisionOf, storeRemoved } from "./rows.ts";
 
@@ -29,6 +31,7 @@ interface Request {
   /** The entries that were staged under the commit id, and now replace the store. */
   readonly staged?: readonly StoredEntry[];
   readonly raisesFence?: boolean;
+  readonly onSend?: (serverProcess: ServerProcess | undefined) => void;
 }
 
 interface Commit {
@@ -56,8 +59,10 @@ export class StoreWriter {
   #commits = 0;
   #mustAddCount = false;
   #fence = 0;
-  /** The fence of a request that has failed and might still commit. */
-  #lostAt: number | undefined;
+  /** The failed request that has not been fenced yet. */
+  #lost: LostRequest | undefined;
+  /** The last such request whose outcome was found to be final. It holds up no read. */
+  #ended: LostRequest | undefined;
 
   constructor(connection: Connection, settings: Settings) {
     this.#connection = connection;
@@ -113,11 +118,26 @@ export class StoreWriter {
   }
 
   /** Resolves when no failed request of this handle can commit any more. */
-  async fenceLostRequest(signal?: AbortSignal): Promise<void> {
-    const fence = this.#lostAt;
-    if (fence === undefined) return;
-    await this.#call({ commitId: this.id, raisesFence: true }, fence, signal).catch(throwAsUnsent);
-    if (this.#lostAt === fence) this.#lostAt = undefined;
+  async settleLostRequest(signal: AbortSignal): Promise<void> {
+    const lost = this.#lost;
+    if (lost === undefined || lost === this.#ended) return;
+    try {
+      await this.#fenceLostRequest(signal);
+    } catch (error) {
+      // The fence is a write, and a server that refuses it may still answer reads.
+      if (rootStateOf(error) === undefined) throw error;
+      const checking = isOutcomeFinal(this.#connection, this.#settings, lost, signal);
+      if (!(await checking.catch(() => false))) throw error;
+      this.#ended = lost;
+    }
+  }
+
+  async #fenceLostRequest(signal?: AbortSignal): Promise<void> {
+    const lost = this.#lost;
+    if (lost === undefined) return;
+    const request = { commitId: this.id, raisesFence: true };
+    await this.#call(request, lost.fence, signal).catch(throwAsUnsent);
+    if (this.#lost === lost) this.#lost = undefined;
   }
 
   #nextCommitId(): string {
@@ -125,17 +145,20 @@ export class StoreWriter {
   }
 
   async #commit(request: Request): Promise<Commit> {
-    await this.fenceLostRequest();
+    await this.#fenceLostRequest();
     if (this.#mustAddCount) await this.#addCount();
     for (;;) {
       const fence = this.#fence;
+      let serverProcess: ServerProcess | undefined;
+      const onSend = (to: ServerProcess | undefined): void => void (serverProcess = to);
       try {
-        const commit = await this.#call(request, fence);
+        const commit = await this.#call({ ...request, onSend }, fence);
         if (commit !== undefined) return commit;
       } catch (error) {
-        if (BackendError.from(error).outcome === "unknown") this.#lostAt = fence;
+        if (BackendError.from(error).outcome === "unknown")
+          this.#lost = { fence, commitId: request.commitId, serverProcess };
         // If the server is out of reach, the next read or write raises the fence first.
-        await this.fenceLostRequest().catch(() => {});
+        await this.#fenceLostRequest().catch(() => {});
         throw error;
       }
     }
@@ -149,7 +172,7 @@ export class StoreWriter {
 
   /** Returns undefined, and has changed nothing, if the store has another fence. */
   async #call(request: Request, fence: number, signal?: AbortSignal): Promise<Commit | undefined> {
-    const { commitId, writes = [], staged, raisesFence = false } = request;
+    const { commitId, writes = [], staged, raisesFence = false, onSend } = request;
     const { store, timeoutMs } = this.#settings;
     const entries = writes.flatMap(({ entry }) => entry ?? []);
     // The server gives up on the lock before the client does, so that no process is left waiting.
@@ -170,7 +193,7 @@ export class StoreWriter {
         writes.map(({ entry }) => entry?.envelope.length),
         Buffer.concat(entries.map(({ envelope }) => envelope)),
       ],
-      { signal, extraMs: storingMs(staged ?? entries) },
+      { signal, onSend, extraMs: storingMs(staged ?? entries) },
     );
     if (row === undefined || row.reply.fence === null) throw await this.#whyNoStore(signal);
     this.#fence = row.reply.fence;

@@ -6,7 +6,7 @@ import { escapeIdentifier } from "pg";
 import { readAddress, type Settings } from "./client/address.ts";
 import { Connection } from "./client/connection.ts";
 import { Dialer } from "./client/dialer.ts";
-import { stateOf } from "./client/errors.ts";
+import { rootStateOf } from "./client/errors.ts";
 import { keyOf } from "./rows.ts";
 
 const undefinedTable = "42P01";
@@ -78,10 +78,6 @@ export const testing: PluginTesting = {
   compact: (address) =>
     run(address, (schema) => `DELETE FROM ${schema}.engenho_log WHERE store = $1`),
 };
-
-function rootStateOf(error: unknown): string | undefined {
-  return error instanceof Error ? (stateOf(error) ?? rootStateOf(error.cause)) : undefined;
-}
 
 function settingsOf(address: string): Settings {
   return readAddress(address, { base: ".", environment: process.env });

@@ -68,6 +68,20 @@ describe.skipIf(server === undefined)("on a real PostgreSQL", () => {
     expect(await names(other)).toEqual([]);
   });
 
+  test("a request that may still commit holds up reads in a read-only database", async () => {
+    await database.sql("CREATE DATABASE frozen");
+    const { address, held } = await holdFirstWrite();
+    const store = await open(`${address}&dbname=frozen`);
+    const failed = put(store, "a").catch((error: unknown) => error);
+    const { request, client, upstream } = await held;
+    await database.sql("ALTER DATABASE frozen SET default_transaction_read_only = on");
+    client.destroy();
+    expect(await failed).toMatchObject({ outcome: "unknown" });
+    await expect(names(store)).rejects.toMatchObject({ code: "unavailable" });
+    upstream.end(request);
+    await expect.poll(() => names(store), patiently).toEqual(["a"]);
+  });
+
   test("a write that cannot get the lock leaves no server process waiting", async () => {
     const store = await open(`${database.address}?store=locked`);
     const administrator = new Client(database.address);

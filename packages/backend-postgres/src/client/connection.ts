@@ -6,6 +6,7 @@ import { BackendError, type TcpEndpoint } from "@engenho/sdk";
 import type { Client, QueryResultRow } from "pg";
 import { destroy, type Dialer } from "./dialer.ts";
 import { notPrimary, notReplicated, StatementTimeout, stateOf, translate } from "./errors.ts";
+import type { ServerProcess } from "./examine.ts";
 
 /** The channel on which writes are announced. */
 export const channel = "engenho";
@@ -20,6 +21,8 @@ interface QueryOptions {
   readonly signal?: AbortSignal | undefined;
   /** How much longer than usual the server may work in silence, in milliseconds. */
   readonly extraMs?: number;
+  /** Receives the process that gets the statement, or undefined behind a pooler. */
+  readonly onSend?: ((serverProcess: ServerProcess | undefined) => void) | undefined;
 }
 
 /**
@@ -33,6 +36,7 @@ export class Connection {
   readonly #closing = new AbortController();
   #client: Client | undefined;
   #host: TcpEndpoint | undefined;
+  #serverProcess: ServerProcess | undefined;
   #failuresInARow = 0;
   #nextLoginAt = 0;
   #isBusy = false;
@@ -85,6 +89,7 @@ export class Connection {
       options.signal?.throwIfAborted();
       const client = await this.#connected(options.signal);
       wasSent = true;
+      options.onSend?.(this.#serverProcess);
       const rows = await this.#send<Row>(client, text, values, options);
       this.#failuresInARow = 0;
       return rows;
@@ -103,17 +108,18 @@ export class Connection {
     const pauseMs = this.#nextLoginAt - performance.now();
     if (pauseMs > 0) await sleep(pauseMs, undefined, { signal: ending }).catch(ignore);
     ending.throwIfAborted();
-    const { client, host, isPooled } = await this.#dialer.dial(ending);
+    const { client, host, serverProcess } = await this.#dialer.dial(ending);
     if (ending.aborted) destroy(client);
     ending.throwIfAborted();
     this.#client = client;
     this.#host = host;
+    this.#serverProcess = serverProcess;
     client.connection.stream.on("timeout", () => destroy(client, new StatementTimeout()));
     // If its wait for a synchronous standby is cancelled, a commit succeeds with only a warning.
     client.on("notice", ({ file, code }) => {
       if (file === "syncrep.c" && code !== "00000") destroy(client, notReplicated());
     });
-    if (this.#onNotification !== undefined && !isPooled) {
+    if (this.#onNotification !== undefined && serverProcess !== undefined) {
       client.on("notification", ({ payload = "" }) => this.#onNotification?.(payload));
       await this.#send(client, `LISTEN ${channel}`, [], { signal });
     }

@@ -32,6 +32,11 @@ export function stateOf(error: unknown): string | undefined {
   return error instanceof DatabaseError ? error.code : undefined;
 }
 
+/** Returns the SQLSTATE of the error or of one of its causes. */
+export function rootStateOf(error: unknown): string | undefined {
+  return error instanceof Error ? (stateOf(error) ?? rootStateOf(error.cause)) : undefined;
+}
+
 /** @param wasSent Whether a statement may have reached the server. */
 export function translate(cause: unknown, wasSent: boolean): BackendError {
   if (BackendError.is(cause)) return cause;

@@ -7,18 +7,30 @@ import { logicalReplica, notPrimary, stateOf } from "./errors.ts";
 
 const insufficientPrivilege = "42501";
 
-/** Throws unless the server is a usable primary. Resolves to whether a pooler is in between. */
+/** The server's process behind a connection. */
+export interface ServerProcess {
+  readonly pid: number;
+  /** A time at which it ran, in seconds on the server's clock. A later one may get the same pid. */
+  readonly seenAt: string;
+}
+
+/**
+ * Throws unless the server is a usable primary. Resolves to undefined if a pooler is in between,
+ * which may give each statement to another process.
+ */
 export async function examine(
   client: Client,
   { mustBeWritable, schema }: Settings,
-): Promise<boolean> {
+): Promise<ServerProcess | undefined> {
   const { rows } = await client.query<{
     standby: boolean;
     read_only: boolean;
     pid: number;
+    seen_at: string;
     version: number;
   }>(
     `SELECT pg_is_in_recovery() AS standby, pg_backend_pid() AS pid,
+       extract(epoch FROM now())::text AS seen_at,
        current_setting('transaction_read_only')::boolean AS read_only,
        current_setting('server_version_num')::integer AS version`,
   );
@@ -28,7 +40,8 @@ export async function examine(
     throw new BackendError("unsupported", "the server is older than PostgreSQL 11: upgrade it");
   if (await isSubscribed(client, schema)) throw logicalReplica();
   // A pooler makes up the process ID that it sends during the login.
-  return server.pid !== Reflect.get(client, "processID");
+  if (server.pid !== Reflect.get(client, "processID")) return undefined;
+  return { pid: server.pid, seenAt: server.seen_at };
 }
 
 /** Whether an enabled subscription fills the tables. False if the role may not find that out. */
