@@ -9,9 +9,10 @@ import type {
   StoreChange,
 } from "@engenho/sdk";
 import { PageSize } from "@engenho/sdk/internal";
-import { escapeIdentifier } from "pg";
+import { escapeIdentifier, escapeLiteral } from "pg";
 import type { Settings } from "./client/address.ts";
 import type { Connection } from "./client/connection.ts";
+import { longRead } from "./client/time-limits.ts";
 import { expectedEntries, hiddenEntries } from "./entry-count.ts";
 import { entryOf, referenceOf, revisionOf, storeRemoved } from "./rows.ts";
 
@@ -46,12 +47,14 @@ export class StoreReader {
   readonly #connection: Connection;
   readonly #schema: string;
   readonly #store: string;
+  readonly #timeoutMs: number;
   readonly #pageSize = new PageSize(maxPageBytes);
 
-  constructor(connection: Connection, { schema, store }: Settings) {
+  constructor(connection: Connection, { schema, store, timeoutMs }: Settings) {
     this.#connection = connection;
     this.#schema = escapeIdentifier(schema);
     this.#store = store;
+    this.#timeoutMs = timeoutMs;
   }
 
   /**
@@ -60,17 +63,16 @@ export class StoreReader {
    * @throws BackendError `permission_denied` if row-level security hides entries.
    */
   async load(signal: AbortSignal | undefined): Promise<LoadedStore> {
-    const rows = await this.#connection.query<CountedHeadRow | EntryRow>(
-      `SELECT pg_is_in_recovery() AS standby, position, commit_id,
+    const store = escapeLiteral(this.#store);
+    const sql = `SELECT pg_is_in_recovery() AS standby, position, commit_id,
          ${expectedEntries(this.#schema, "head")} AS expected,
          NULL AS key, NULL AS revision, NULL AS envelope
-       FROM ${this.#schema}.engenho_stores AS head WHERE store = $1
+       FROM ${this.#schema}.engenho_stores AS head WHERE store = ${store}
        UNION ALL
        SELECT pg_is_in_recovery(), NULL, NULL, NULL, key, revision, envelope
-       FROM ${this.#schema}.engenho_entries WHERE store = $1`,
-      [this.#store],
-      { signal },
-    );
+       FROM ${this.#schema}.engenho_entries WHERE store = ${store}`;
+    const script = longRead(sql, this.#timeoutMs);
+    const rows = await this.#connection.query<CountedHeadRow | EntryRow>(script, [], { signal });
     const entries = rows
       .filter((row) => row.position === null)
       .map(({ key, revision, envelope }) => entryOf(key, revision, envelope));

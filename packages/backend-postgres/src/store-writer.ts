@@ -7,6 +7,7 @@ import type { Settings } from "./client/address.ts";
 import type { Connection } from "./client/connection.ts";
 import { rootStateOf, schemaRenamed } from "./client/errors.ts";
 import type { ServerProcess } from "./client/examine.ts";
+import { lockTimeoutMs } from "./client/time-limits.ts";
 import { tryToDefineCounting } from "./entry-count.ts";
 import { isOutcomeFinal, type LostRequest } from "./lost-request.ts";
 import { procedureMark } from "./procedure.ts";
@@ -175,8 +176,6 @@ export class StoreWriter {
     const { commitId, writes = [], staged, raisesFence = false, onSend } = request;
     const { store, timeoutMs } = this.#settings;
     const entries = writes.flatMap(({ entry }) => entry ?? []);
-    // The server gives up on the lock before the client does, so that no process is left waiting.
-    const lockMs = Math.ceil(timeoutMs * 0.75);
     const [row] = await this.#connection.query<{
       reply: { fence: number | null; commit?: Commit };
     }>(
@@ -186,7 +185,7 @@ export class StoreWriter {
         fence,
         raisesFence,
         commitId,
-        lockMs,
+        lockTimeoutMs(timeoutMs),
         staged?.length,
         writes.map(({ ref }) => keyOf(ref)),
         writes.map(({ expected }) => expected),

@@ -139,9 +139,9 @@ export class Connection {
     socket.setTimeout(this.#timeoutMs + extraMs);
     const sentAt = performance.now();
     try {
-      const result = await client.query<Row>(text, values);
-      // A script has a result for each of its statements.
-      const rows = Array.isArray(result) ? [] : result.rows;
+      // A script has a result for each of its statements. The last one counts.
+      const results = [await client.query<Row>(text, values)].flat();
+      const rows = results.at(-1)?.rows ?? [];
       if (BackendError.is(socket.errored)) throw socket.errored;
       if (rows[0]?.["standby"] === true) throw notPrimary();
       return rows;

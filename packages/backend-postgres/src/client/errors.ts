@@ -27,6 +27,12 @@ const refusals: Readonly<Record<string, readonly [code: ErrorCode, advice: strin
   ],
 };
 
+/** The settings behind cancellations, by SQLSTATE. A cancelled write may have committed. */
+const timeLimits: Readonly<Record<string, string>> = {
+  "25P04": "transaction_timeout",
+  "57014": "statement_timeout",
+};
+
 /** Returns the SQLSTATE, if the error came from the server. */
 export function stateOf(error: unknown): string | undefined {
   return error instanceof DatabaseError ? error.code : undefined;
@@ -54,6 +60,9 @@ export function translate(cause: unknown, wasSent: boolean): BackendError {
 }
 
 function adviceFor(cause: unknown): string {
+  const limit = timeLimits[stateOf(cause) ?? ""];
+  if (limit !== undefined)
+    return `if the server's ${limit} is too short for this, add options=--${limit}%3D0 to the address`;
   if (cause instanceof DatabaseError && cause.routine === "be_tls_get_certificate_hash")
     return "channel binding does not work with the server's certificate; have it signed with RSA or ECDSA, or set channel_binding=disable";
   if ((cause as NodeJS.ErrnoException).code === "ERR_TLS_CERT_ALTNAME_INVALID")
