@@ -48,7 +48,7 @@ export function deadlineOfTransfer(
     }, withinMs);
   }
 
-  const leftMs = time - clock.now();
+  const leftMs = Math.max(0, time - clock.now());
   const checkMs = Math.min(QUEUED_CHECK_MS, leftMs);
   timer = clock.setTimeout(() => expectData(checkMs, time + LONGEST_QUEUE_MS), leftMs - checkMs);
   return {
