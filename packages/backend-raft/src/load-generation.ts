@@ -117,9 +117,12 @@ export async function currentGeneration(
   }
 }
 
-/** A transaction condition that holds while a generation is current. */
-export function isCurrent({ pointer: key }: Layout, { revision }: Generation): Draft<Compare> {
-  return { target: compareTarget.modified, key, modRevision: revision };
+/**
+ * A transaction condition that holds while a generation is current. It tests the id, which is
+ * random, because the pointer of another cluster's store can have the same revision.
+ */
+export function isCurrent({ pointer: key }: Layout, { id }: Generation): Draft<Compare> {
+  return { target: compareTarget.value, key, value: Buffer.from(id) };
 }
 
 /**

@@ -6,6 +6,7 @@ import { EtcdClient } from "./etcd/etcd-client.ts";
 import { warnOfKubernetesKeys } from "./kubernetes-keys.ts";
 import { layoutOf } from "./layout.ts";
 import { checkServerVersion } from "./old-etcd.ts";
+import { checkOneCluster } from "./one-cluster.ts";
 import { backendName, openDriver } from "./open-driver.ts";
 import type { RaftMemberBackend } from "./open-raft-member.ts";
 import { RaftDriver } from "./raft-driver.ts";
@@ -17,8 +18,8 @@ export const defaultTimeoutMs = 5_000;
 /**
  * Opens or creates the store with this prefix on an existing cluster.
  *
- * @throws BackendError with verb `open`: `invalid_reference` for an invalid prefix, `unavailable`
- *   if no member with a quorum responds, or `permission_denied`.
+ * @throws BackendError with verb `open`: `invalid_reference` for an invalid prefix or endpoints of
+ *   several clusters, `unavailable` if no member with a quorum responds, or `permission_denied`.
  * @throws TypeError for invalid options.
  *
  * @example
@@ -82,8 +83,15 @@ async function openOnCluster(options: RaftBackendOptions): Promise<StoreBackend>
   const endpoints = checkEndpoints(options.endpoints, options.tls !== undefined);
   if (typeof prefix !== "string") throw new TypeError("prefix must be a string");
   const layout = layoutOf(prefix);
-  const client = new EtcdClient({ ...options, endpoints, timeoutMs });
+  const client = new EtcdClient({ ...options, endpoints, timeoutMs, probeKey: layout.pointer });
+  const survey = client.surveyClusters();
   const store = await openDriver(new RaftDriver(client, layout), options);
+  try {
+    await checkOneCluster(client, survey);
+  } catch (error) {
+    await store.close();
+    throw error;
+  }
   void checkServerVersion(client);
   // Other stores are known to be meant, and need no further request.
   if (store.resourceCount() === 0 || prefix.endsWith("registry"))

@@ -62,6 +62,8 @@ export class RaftDriver implements Driver {
    * The number of loads. Revisions observed before a load cannot be compared with those after it.
    */
   #loads = 0;
+  /** Whether no watch has started since the last load. */
+  #isFreshlyLoaded = false;
 
   constructor(client: EtcdClient, layout: Layout) {
     this.#client = client;
@@ -81,6 +83,7 @@ export class RaftDriver implements Driver {
     this.#loaded = store.position;
     this.#seen = store.position;
     this.#loads++;
+    this.#isFreshlyLoaded = true;
     if (store.position < this.#feed.reached) this.#feed.startOver(store.position);
     else this.#feed.reach(store.position);
     return { ...store, consistent: true };
@@ -151,9 +154,11 @@ export class RaftDriver implements Driver {
     const { responses, revision: begun = from } = await this.#feed.follow(watched, from, signal);
     try {
       const { position } = this.#known;
-      // One member may lag, so confirm with the cluster. Another response may also have revealed an
-      // etcd restore meanwhile.
-      const isAsKnown = begun >= position || (await this.#head()) >= position;
+      // One member may lag, and a resumed watch may have reached another cluster, so confirm with
+      // the cluster. Another response may also have revealed an etcd restore meanwhile.
+      const isCertain = begun >= position && this.#isFreshlyLoaded;
+      this.#isFreshlyLoaded = false;
+      const isAsKnown = isCertain || ((await this.#head()) ?? -1n) >= position;
       if (isAsKnown && !this.#isOtherHistory)
         return this.#events(responses, { generation: id, from });
     } catch (error) {
@@ -168,6 +173,7 @@ export class RaftDriver implements Driver {
   async sync(signal?: AbortSignal): Promise<Position> {
     const known = this.#known;
     const position = await this.#head(signal);
+    if (position === undefined) throw this.#forceReload("none");
     this.#checkHistory({ position, before: position }, known, "none");
     this.#feed.want(position, { brings: "perhaps nothing" });
     return position;
@@ -184,12 +190,20 @@ export class RaftDriver implements Driver {
     return { endpoint, endpoints, watchedEndpoint, generation: this.#generation.id };
   }
 
-  /** The cluster's current revision, which is at least that of every acknowledged write. */
-  async #head(signal?: AbortSignal): Promise<Position> {
-    const request = { key: this.#layout.pointer, countOnly: true };
-    return revisionIn(
-      await translated(this.#client.retryingCall(rangeCall, request, 1, { signal })),
-    );
+  /**
+   * The cluster's current revision, which is at least that of every acknowledged write. It is
+   * undefined if the pointer has changed in a way that no watch will report.
+   */
+  async #head(signal?: AbortSignal): Promise<Position | undefined> {
+    const { id } = this.#generation;
+    const { reached } = this.#feed;
+    const request = { key: this.#layout.pointer };
+    const response = await translated(this.#client.retryingCall(rangeCall, request, 1, { signal }));
+    const [pointer] = response.kvs;
+    const isKnown =
+      pointer !== undefined &&
+      (pointer.modRevision > reached || new TextDecoder().decode(pointer.value) === id);
+    return isKnown ? revisionIn(response) : undefined;
   }
 
   async *#events(
@@ -327,9 +341,14 @@ export class RaftDriver implements Driver {
       if (now.position > this.#seen) this.#seen = now.position;
       return;
     }
+    throw this.#forceReload(outcome);
+  }
+
+  /** Returns the error for the call that has revealed another history. */
+  #forceReload(outcome: "none" | "unknown"): BackendError {
     this.#isOtherHistory = true;
     this.#feed.end();
-    throw new BackendError("unavailable", restoredEtcd, { outcome, retryable: true });
+    return new BackendError("unavailable", restoredEtcd, { outcome, retryable: true });
   }
 
   /**
@@ -352,7 +371,7 @@ export class RaftDriver implements Driver {
   }
 }
 
-const restoredEtcd = "etcd was restored to an older state";
+const restoredEtcd = "etcd was restored to an older state, or another cluster has answered";
 
 async function* gap(reason: string, isOtherHistory: boolean): AsyncGenerator<FeedEvent, void> {
   yield { type: "gap", reason, isOtherHistory };

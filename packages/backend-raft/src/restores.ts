@@ -147,7 +147,10 @@ export class Restores {
       const [found] = kvs;
       if (found !== undefined && new TextDecoder().decode(found.value) === id)
         return found.modRevision;
-      const isAsBefore = found !== undefined && found.modRevision === guard.modRevision;
+      const isAsBefore =
+        found !== undefined &&
+        guard.value !== undefined &&
+        Buffer.compare(found.value, guard.value) === 0;
       if (!cannotCome || !isAsBefore) throw error;
       const { code, reason, retryable, cause } = error;
       throw new BackendError(code, reason, { outcome: "none", retryable, cause });

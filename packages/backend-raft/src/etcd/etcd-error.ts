@@ -44,7 +44,7 @@ const indeterminate = (code: ErrorCode, reason: string): Classification => ({
   retryable: true,
 });
 
-/** A failed TLS handshake. */
+/** A failed TLS handshake, or a member of another cluster. */
 const untrusted = (code: ErrorCode, reason: string): Classification => ({
   ...refusal(code, reason),
   isMemberSpecific: true,
@@ -89,6 +89,15 @@ const byText: readonly (readonly [RegExp, Classification])[] = [
   [
     /^No token/,
     refusal("unavailable", "no etcd member responded to the authentication request", true),
+  ],
+  // From our client: the member's cluster is unknown or wrong, so the request was not sent.
+  [/^No cluster id/, refusal("unavailable", "no etcd member responded in time", true)],
+  [
+    /^Another cluster/,
+    untrusted(
+      "unavailable",
+      "the endpoints belong to different etcd clusters, and the store's does not answer: list only the members of one",
+    ),
   ],
   // From grpc-js: we cancelled the call ourselves.
   [/^Cancelled on client/, indeterminate("unavailable", "the etcd member stopped responding")],

@@ -10,12 +10,14 @@ const { field, message, nested, repeated, repeatedText } = protobuf;
 
 const none: Uint8Array = new Uint8Array();
 
-/** The header of every response: the responding member and the cluster's current revision. */
+/** The header of every response: the cluster, the responding member and the current revision. */
 interface Header {
+  readonly clusterId: bigint;
   readonly memberId: bigint;
   readonly revision: bigint;
 }
 const header: Message<Header> = message({
+  clusterId: field(1, int64, 0n),
   memberId: field(2, int64, 0n),
   revision: field(3, int64, 0n),
 });
@@ -79,24 +81,23 @@ const putRequest: Message<PutRequest> = message({
 });
 const deleteRangeRequest: Message<KeyRange> = message(keyRange);
 
-/**
- * The revision that a condition tests. The operator is always equality, the default, so it is not
- * encoded.
- */
-export const compareTarget = { created: 1, modified: 2 } as const;
+/** What a condition tests. The operator is always equality, the default, so it is not encoded. */
+export const compareTarget = { created: 1, modified: 2, value: 3 } as const;
 
-/** A condition on a key's create revision (0 if the key does not exist) or mod revision. */
+/** A condition on a key's create revision (0 if the key does not exist), mod revision or value. */
 export interface Compare {
   readonly target: number;
   readonly key: Uint8Array;
   readonly createRevision: bigint;
   readonly modRevision: bigint;
+  readonly value: Uint8Array;
 }
 const compare: Message<Compare> = message({
   target: field(2, integer, 0),
   key: field(3, bytes, none),
   createRevision: field(5, int64, 0n),
   modRevision: field(6, int64, 0n),
+  value: field(7, bytes, none),
 });
 
 /** One operation. Exactly one field is set. */
@@ -215,9 +216,13 @@ const authenticateRequest: Message<AuthenticateRequest> = message({
   password: field(2, text, ""),
 });
 interface AuthenticateResponse {
+  readonly header: Header | undefined;
   readonly token: string;
 }
-const authenticateResponse: Message<AuthenticateResponse> = message({ token: field(2, text, "") });
+const authenticateResponse: Message<AuthenticateResponse> = message({
+  header: nested(1, header),
+  token: field(2, text, ""),
+});
 
 interface MemberListRequest {
   /** Whether the list must be confirmed by a quorum. */
