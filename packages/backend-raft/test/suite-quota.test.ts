@@ -1,10 +1,19 @@
 /** The suite on an etcd with little room. */
 
-import { etcd, findServer, serverForTests, startEtcd, suiteByAddress } from "@engenho/testbed";
+import {
+  etcd,
+  findServer,
+  oldestEtcd,
+  serverForTests,
+  startEtcd,
+  suiteByAddress,
+} from "@engenho/testbed";
 import { expect, test } from "vitest";
-import { gateway } from "./support.ts";
+import { plugin } from "../src/index.ts";
+import { gateway, startCluster } from "./support.ts";
 
 const server = await serverForTests(etcd);
+const oldest = await serverForTests(oldestEtcd);
 
 test.skipIf(server === undefined)("a run does what fits, and stops before the alarm", async () => {
   const flags = ["--quota-backend-bytes", "4000000"];
@@ -16,3 +25,20 @@ test.skipIf(server === undefined)("a run does what fits, and stops before the al
   expect(run.output).toMatch(/history stays.*its quota of 4\.0 MB/s);
   await gateway(endpoint, "kv/put", { key: btoa("another client"), value: btoa("writes") });
 });
+
+test.skipIf(oldest === undefined)(
+  "an etcd that reports no quota is taken to have 2 GiB",
+  async () => {
+    const [endpoint = ""] = (await startCluster(oldest)).endpoints;
+    const address = `etcd://${new URL(endpoint).host}/shop`;
+    const obstacleTo = async (bytes: number): Promise<string | undefined> =>
+      await plugin.testing?.obstacle?.(address, {
+        stage: "check",
+        maxHandles: 16,
+        bytes,
+        errors: [],
+      });
+    expect(await obstacleTo(2 ** 31 - 2 ** 20)).toBeUndefined();
+    expect(await obstacleTo(2 ** 31)).toContain("reports no quota");
+  },
+);
