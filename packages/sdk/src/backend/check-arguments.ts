@@ -68,6 +68,15 @@ export function checkWriteOptions(
 /** Checks the options of a watch. Throws a TypeError that names the invalid option. */
 export function checkWatchOptions(options: WatchOptions): void {
   checkReadOptions(options);
+  // A list's options are easily passed here, and a caller would act on every resource.
+  if (
+    "labelSelector" in options &&
+    options.labelSelector !== undefined &&
+    options.labelSelector !== ""
+  )
+    throw new TypeError(
+      "watch does not support options.labelSelector: remove it, and filter the events",
+    );
   const { since, bufferLimit } = options;
   if (since !== undefined && typeof since !== "string") wrong("options.since", "a cursor", since);
   if (bufferLimit === undefined) return;
