@@ -25,6 +25,7 @@ import {
   decisionOf,
 } from "./plan-write.ts";
 import { IndeterminateWrites } from "./indeterminate-writes.ts";
+import { checkJobCollision } from "./job-collision.ts";
 import { LateWrites } from "./late-writes.ts";
 import type { Lifecycle } from "../lifecycle.ts";
 import type { Clock } from "../async/clock.ts";
@@ -108,6 +109,7 @@ export class Writer {
     return this.#write(ref, signal, (present, { isDamaged, isLastTry }) => {
       if (present !== undefined || isDamaged) this.#deletes.refuse(ref);
       checkPrecondition(present, isDamaged, ifRevision);
+      checkJobCollision(draft, present);
       if (present !== undefined && !isDamaged && this.#isUnchanged(present, envelope))
         return {
           answer: (warnings): ApplyResult => ({
