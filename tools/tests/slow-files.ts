@@ -175,6 +175,7 @@ const namesByFolder: Readonly<Record<string, readonly string[]>> = {
     "damaged-manifest",
     "damaged-takeover",
     "encrypted-kinds",
+    "protobuf-finalizers",
     "etcd-handover",
     "etcd-tools",
     "etcd-url",

@@ -77,6 +77,23 @@ test("an encrypted object is deleted only by a request that need not read it", a
   expect(await namesOf(store, "ConfigMap")).toEqual([]);
 });
 
+test("a terminating Namespace keeps an object in protobuf that has finalizers", async () => {
+  const { store, send } = await serve();
+  const field = (number: number, text: string): string =>
+    String.fromCharCode(8 * number + 2, text.length) + text;
+  const payload = Buffer.from(`k8s\0${field(2, field(1, field(14, "example.com/hold")))}`);
+  const ref = { kind: "ConfigMap", namespace: "shop", name: "held" };
+  await store.apply("native", encodeEnvelope({ ref, payload }));
+  await putMap(store, "free", { namespace: "shop" });
+  const metadata = { name: "shop", deletionTimestamp: "2020-01-01T00:00:00Z" };
+  await store.apply(
+    "json",
+    Buffer.from(JSON.stringify({ apiVersion: "v1", kind: "Namespace", metadata })),
+  );
+  await expect.poll(() => namesOf(store, "ConfigMap")).toEqual(["held"]);
+  expect((await send("GET", "/api/v1/namespaces/shop")).status).toBe(200);
+});
+
 test("a Namespace that is stored as protobuf goes only after its objects", async () => {
   const { store, send } = await serve();
   const ref = { kind: "Namespace", name: "shop" };

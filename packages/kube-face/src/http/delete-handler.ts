@@ -14,6 +14,7 @@ import { dependentsOf, removeOwner } from "../resources/dependents.ts";
 import { hasContents } from "../resources/finalizers.ts";
 import { deleteManaged } from "../resources/managed-objects.ts";
 import { removeUnreadable } from "../resources/persist.ts";
+import { checkNoFinalizers, checkNoFinalizersIn } from "../resources/protobuf-finalizers.ts";
 import { readObject } from "../resources/read-object.ts";
 import { shownObject } from "../resources/shown-object.ts";
 import { checkOneOf } from "../validation/problems.ts";
@@ -91,13 +92,15 @@ export async function handleDelete(
     if (!kind.verbs.includes("deletecollection")) throw notAllowed();
     const cache = await context.store.cacheOf(kind);
     const { objects, metadata } = await listObjects(cache, target, request.query);
-    for (const object of objects) await deleteFound(context, kind, object, options);
     const isSelective = ["labelSelector", "fieldSelector", "limit", "continue"].some((parameter) =>
       request.query.get(parameter),
     );
-    if (!isSelective && !hasContents(kind) && !options.isDryRun && !hasPreconditions(options)) {
-      for (const entry of cache.unreadable.objects(namespace))
-        await removeUnreadable(context.store, kind, entry);
+    const takesAll = !isSelective && !hasContents(kind) && !hasPreconditions(options);
+    const unreadable = takesAll ? cache.unreadable.objects(namespace) : [];
+    checkNoFinalizers(kind, unreadable);
+    for (const object of objects) await deleteFound(context, kind, object, options);
+    if (!options.isDryRun) {
+      for (const entry of unreadable) await removeUnreadable(context.store, kind, entry);
     }
     const items = objects.map((object) => shownObject(kind, object));
     return jsonResponse(200, renderList(rendering, items, metadata));
@@ -144,8 +147,10 @@ export async function deleteByName(
         key.name,
         `it is ${storedForm(entry)}, so preconditions cannot be checked`,
       );
+    checkNoFinalizers(kind, [entry]);
+    if (isBuiltIn(kind, "Namespace")) await checkNoFinalizersIn(store, key.name);
     if (!options.isDryRun) await deleteUnreadable(context, kind, entry);
-    return { isGone: true, object: identity, warnings: [unreadableWarning(kind, entry)] };
+    return { isGone: true, object: identity, warnings: unreadableWarnings(kind, entry) };
   }
   const { isGone, object } = await deleteFound(context, kind, found, options);
   if (object === undefined) throw notFound(kind, key.name);
@@ -174,9 +179,13 @@ function storedForm({ isFromKubernetes }: UnreadableEntry): string {
   return isFromKubernetes ? "stored as protobuf or encrypted" : "not stored as a manifest";
 }
 
-function unreadableWarning(kind: Kind, entry: UnreadableEntry): string {
-  const contents = isBuiltIn(kind, "CustomResourceDefinition") ? ", and its objects stay" : "";
-  return `[unsupported_format] ${kind.plural} "${entry.ref.name}" is ${storedForm(entry)}, so any finalizers are ignored${contents}`;
+function unreadableWarnings(kind: Kind, entry: UnreadableEntry): readonly string[] {
+  const effects: string[] = [];
+  if (entry.hasFinalizers === undefined) effects.push("any finalizers are ignored");
+  if (isBuiltIn(kind, "CustomResourceDefinition")) effects.push("its objects stay");
+  if (effects.length === 0) return [];
+  const subject = `${kind.plural} "${entry.ref.name}" is ${storedForm(entry)}`;
+  return [`[unsupported_format] ${subject}, so ${effects.join(", and ")}`];
 }
 
 function hasPreconditions({ preconditions = {} }: DeleteOptions): boolean {
@@ -194,6 +203,8 @@ async function deleteFound(
   if (isBuiltIn(kind, "Namespace") && permanentNamespaces.has(found.name)) {
     throw forbidden(kind, found.name, "this namespace may not be deleted");
   }
+  if (isBuiltIn(kind, "Namespace") && found.management !== "objects")
+    await checkNoFinalizersIn(store, found.name);
   if (options.isDryRun) return { isGone: true, object: shown };
   if (found.management === "objects") return deleteManaged(store, kind, found, options);
   if (options.propagationPolicy === "Orphan") {

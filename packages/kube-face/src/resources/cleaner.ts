@@ -242,16 +242,18 @@ export class Cleaner {
   ): Promise<boolean> {
     if (this.#store.managementOf(kind, namespace) === "objects") return true;
     const cache = await this.#store.catchUp(kind);
+    let isEmpty = true;
     for (const entry of cache.unreadable.objects(namespace)) {
       if (!(await isWanted())) return true;
-      await removeUnreadable(this.#store, kind, entry);
+      // Only kube-apiserver can mark such an object as terminating.
+      if (entry.hasFinalizers === true) isEmpty = false;
+      else await removeUnreadable(this.#store, kind, entry);
     }
     const objects = [...cache.values()].filter(
       (object) =>
         object.management !== "objects" &&
         (namespace === undefined || object.namespace === namespace),
     );
-    let isEmpty = true;
     for (const object of objects) {
       const { revision } = cache.get(object) ?? object;
       if (!(await isWanted())) return true;

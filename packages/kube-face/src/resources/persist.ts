@@ -163,7 +163,7 @@ export async function removeObject(
 }
 
 /**
- * Deletes exactly the revision that was seen. Its finalizers cannot be read, so none delays it.
+ * Deletes exactly the revision that was seen. The caller must check `hasFinalizers`.
  *
  * @throws BackendError `conflict`
  */

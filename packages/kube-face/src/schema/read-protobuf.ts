@@ -13,10 +13,7 @@ const maxDepth = 64;
 
 /** @throws Error If the bytes are malformed. The message quotes none of them. */
 export function readProtobuf(bytes: Uint8Array): JsonObject {
-  if (Buffer.from(bytes.subarray(0, 4)).toString("latin1") !== magic) {
-    throw new Error("the Kubernetes protobuf prefix is missing");
-  }
-  const envelope = new Map(readWire(bytes.subarray(4)));
+  const envelope = readEnvelope(bytes);
   const typeMeta = new Map(readWire(bytesOf(envelope.get(1))));
   const apiVersion = decoder.decode(bytesOf(typeMeta.get(1)));
   const kind = decoder.decode(bytesOf(typeMeta.get(2)));
@@ -26,7 +23,24 @@ export function readProtobuf(bytes: Uint8Array): JsonObject {
   return { apiVersion, kind, ...readObject(bytesOf(envelope.get(2)), type, 0) };
 }
 
+/**
+ * Decodes only `metadata`, which is the first field of every kind, also of an unknown one.
+ *
+ * @throws Error If the bytes are malformed.
+ */
+export function readProtobufMetadata(bytes: Uint8Array): JsonObject {
+  const object = new Map(readWire(bytesOf(readEnvelope(bytes).get(2))));
+  return readObject(bytesOf(object.get(1)), "meta.ObjectMeta", 0);
+}
+
 type WireValue = bigint | Uint8Array;
+
+function readEnvelope(bytes: Uint8Array): ReadonlyMap<number, WireValue> {
+  if (Buffer.from(bytes.subarray(0, 4)).toString("latin1") !== magic) {
+    throw new Error("the Kubernetes protobuf prefix is missing");
+  }
+  return new Map(readWire(bytes.subarray(4)));
+}
 
 function bytesOf(value: WireValue | undefined): Uint8Array {
   return value instanceof Uint8Array ? value : new Uint8Array();
