@@ -45,7 +45,7 @@ export interface EtcdFaceOptions {
   readonly advertiseUrl?: string;
   /**
    * Whether to wait while another face serves the store, and forward connections to it meanwhile.
-   * Every part of the store must be shared. Default: false, which takes the store over at once.
+   * Every part of the store must be shared. Default: false, which refuses to start beside it.
    */
   readonly standby?: boolean;
   /** kube-apiserver's `--etcd-prefix`. Default: `/registry`. */

@@ -27,6 +27,7 @@ export interface Served {
   readonly failure: Promise<BackendError>;
 }
 
+/** By default it waits for no heartbeat, so it replaces a running face as if that were paused. */
 export async function serve(
   store: StoreBackend,
   options: EtcdFaceOptions = {},
@@ -36,7 +37,11 @@ export async function serve(
   const { promise: failure, resolve: onStoreFailure } = Promise.withResolvers<BackendError>();
   const log = (line: string): void => void lines.push(line);
   const allOptions = { log, onStoreFailure, ...options };
-  const face = await startFace(store, allOptions, { ...defaultTuning, ...tuning });
+  const face = await startFace(store, allOptions, {
+    ...defaultTuning,
+    abandonedAfterMs: 0,
+    ...tuning,
+  });
   onTestFinished(() => face.close());
   return { face, client: connectTo(face.url), lines, failure };
 }

@@ -16,6 +16,8 @@ export interface Tuning {
   readonly maxWaitingBytes: number;
   /** How long a stopping face waits for calls in flight, and again for its clients to hang up. */
   readonly drainMs: number;
+  /** How long a new face waits for a heartbeat before it takes a shared store over. */
+  readonly abandonedAfterMs: number;
 }
 
 export const defaultTuning: Tuning = {
@@ -27,6 +29,8 @@ export const defaultTuning: Tuning = {
   // kube-apiserver runs up to 600 requests at once, and a full Secret takes 1.4 MiB.
   maxWaitingBytes: 2 ** 30,
   drainMs: 1_000,
+  // Two missed heartbeats. A restart after a crash waits this long.
+  abandonedAfterMs: 2_500,
 };
 
 export interface EngineOptions extends Tuning {
