@@ -203,6 +203,7 @@ const namesByFolder: Readonly<Record<string, readonly string[]>> = {
     "mix/workloads",
     "must-exist",
     "nomad-backups",
+    "nomad-namespaces",
     "nomad-tokens",
     "named-objects",
     "operation",

@@ -1,6 +1,7 @@
 /** Decides which reads must fail because a part of the store cannot be listed. */
 
 import { BackendError, type ReadScope } from "@engenho/sdk";
+import { hintsOf } from "@engenho/sdk/internal";
 import type { Source } from "./source.ts";
 import { checkNamespace, type Sources, staleGroupReason } from "./sources.ts";
 import type { StoreParts } from "./store-parts.ts";
@@ -81,9 +82,13 @@ export class UnreadableParts {
   async check(scope: ReadScope, signal: AbortSignal | undefined): Promise<boolean> {
     if (scope.verb === "snapshot") await this.#sources.discover(signal);
     const sources = this.#sourcesIn(scope);
-    const failed = sources.filter((source) => this.#isMissing(source));
+    const asked = sources.filter((source) => isAskedFor(source, scope));
+    const failed = sources.filter(
+      (source) =>
+        this.#isMissing(source) || (source.failure !== undefined && asked.includes(source)),
+    );
     await Promise.all(failed.map((source) => source.retry()));
-    for (const source of sources) checkNamespace(source, scope.namespace);
+    for (const source of asked) checkVisible(source, scope);
     // A snapshot is complete without a kind that has no objects of the store.
     const needed = this.#sourcesIn(scope).filter(
       ({ failure }) => scope.verb !== "snapshot" || !failure?.isEmpty,
@@ -104,8 +109,8 @@ export class UnreadableParts {
 
   /**
    * Whether the collection belongs to the store and cannot be listed. A user who is confined to
-   * namespaces is always denied many kinds and must still be able to take a backup, so those are
-   * only reported by `skippedKinds`.
+   * namespaces is always denied many kinds and must still be able to take a backup, so those fail
+   * only the reads that name them.
    */
   #isMissing({ kind, failure }: Source): boolean {
     if (failure === undefined) return false;
@@ -164,6 +169,38 @@ export class UnreadableParts {
     const reason = `the user may list ${narrowed.join(", ")} only in ${this.#parts.defaultNamespace}`;
     return [{ reason, isForbidden: true }];
   }
+}
+
+/** The namespaces in which a read must be complete. Undefined for the whole cluster. */
+function namespacesOf(scope: ReadScope): readonly string[] | undefined {
+  return scope.namespace === undefined ? hintsOf(scope).neededNamespaces : [scope.namespace];
+}
+
+/** Whether a read names the collection. A snapshot or restore covers only what the user may see. */
+function isAskedFor(source: Source, scope: ReadScope): boolean {
+  if (scope.kind === undefined) return false;
+  const namespaces = namespacesOf(scope);
+  if (namespaces === undefined) return true;
+  const coversAll = source.namespace === undefined || source.isNarrowed;
+  return (
+    source.kind.isNamespaced && namespaces.some((one) => coversAll || one === source.namespace)
+  );
+}
+
+/** @throws BackendError `permission_denied` unless the user may list all that the read names. */
+function checkVisible(source: Source, scope: ReadScope): void {
+  const { kind, failure, isNarrowed, namespace } = source;
+  if (failure?.cause === "forbidden") {
+    const place = namespace === undefined ? "" : ` in the namespace ${namespace}`;
+    const reason = `the user may not list ${kind.kind}${place}; ask for that right, or use another context`;
+    throw new BackendError("permission_denied", reason, { outcome: "none" });
+  }
+  const namespaces = namespacesOf(scope);
+  if (namespaces === undefined && isNarrowed) {
+    const reason = `the user may not list ${kind.kind} in all namespaces; name one (-n ${namespace} in a command)`;
+    throw new BackendError("permission_denied", reason, { outcome: "none" });
+  }
+  for (const one of namespaces ?? []) checkNamespace(source, one);
 }
 
 function errorOf(problems: readonly Problem[], { verb }: ReadScope): BackendError {

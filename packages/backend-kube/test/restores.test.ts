@@ -413,7 +413,7 @@ describe.skipIf(plane === undefined)("a restore", () => {
     const backup = await store.snapshot();
     await store.delete(ref);
     await store.restore(backup);
-    expect((await store.list("ConfigMap", undefined, "json")).items).toHaveLength(1);
+    expect((await store.list("ConfigMap", "team", "json")).items).toHaveLength(1);
     expect(await failureOf(store.list("ConfigMap", "default", "json"))).toMatchObject({
       code: "permission_denied",
       reason: expect.stringContaining("namespaces=default"),

@@ -10,6 +10,7 @@ import { blankTokens } from "./jobs/job-tokens.ts";
 import { nomadJson } from "./jobs/nomad-json.ts";
 import { NomadDriver } from "./nomad-driver.ts";
 import { checkOptions, type NomadBackendOptions } from "./nomad-options.ts";
+import type { Environment } from "./nomad-variables.ts";
 
 /** The backend's name in errors and diagnostics. */
 const backendName = "nomad-http";
@@ -32,21 +33,27 @@ const withoutTokens: StoredFormOption = { [storedForm]: blankTokens };
  * const store = await createNomadBackend({ address: "http://127.0.0.1:4646", store: "shop" });
  */
 export function createNomadBackend(options: NomadBackendOptions): Promise<StoreBackend> {
-  return openWithPrefix(options, "");
+  return openNomadBackend(options, {});
 }
 
-/**
- * Like {@link createNomadBackend}, but prepends a prefix to every namespace, so that many test
- * stores can share one cluster.
- *
- * @param reads Tests can declare `linearizable`. Users get `read-your-writes`, because a server may
- *   return stale data for a moment after an election.
- */
-export async function openWithPrefix(
+/** Settings that are not public options. */
+interface InternalSettings {
+  /** Prepended to every namespace, so that many test stores can share one cluster. */
+  readonly prefix?: string;
+  readonly scratchName?: string;
+  /**
+   * Tests can declare `linearizable`. Users get `read-your-writes`, because a server may return
+   * stale data for a moment after an election.
+   */
+  readonly reads?: Capabilities["reads"];
+  /** The variables with which an address is opened. */
+  readonly environment?: Environment;
+}
+
+/** Like {@link createNomadBackend}, for the plugin and for tests. */
+export async function openNomadBackend(
   options: NomadBackendOptions,
-  prefix: string,
-  reads: Capabilities["reads"] = "read-your-writes",
-  scratchName?: string,
+  { prefix = "", scratchName, reads = "read-your-writes", environment }: InternalSettings,
 ): Promise<StoreBackend> {
   checkOptions(options);
   const { namespace, timeoutMs = defaultTimeoutMs } = options;
@@ -59,6 +66,7 @@ export async function openWithPrefix(
     prefix,
     scratchName,
     only: namespace,
+    isNarrowed: namespace !== undefined && namespace === environment?.["NOMAD_NAMESPACE"],
     defaultNamespace,
     adopt: options.adopt ?? false,
     createNamespaces: options.createNamespaces ?? false,

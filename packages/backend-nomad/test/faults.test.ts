@@ -6,7 +6,7 @@
 import { type Nomad, startNomad } from "@engenho/testbed";
 import { type Fault, faultsTable, heapLine, roundLine, runRounds } from "@engenho/testbed/faults";
 import { expect, test } from "vitest";
-import { openWithPrefix } from "../src/create-nomad-backend.ts";
+import { openNomadBackend } from "../src/create-nomad-backend.ts";
 import { readTestJob, writeTestJob } from "../src/testing/test-jobs.ts";
 import { server } from "./support.ts";
 
@@ -66,7 +66,7 @@ test.skipIf(server === undefined)(
     console.log(`seed ${seed}`);
     await using nomad = await startNomad({ server, size: 3 });
     const open = (index: number) =>
-      openWithPrefix({ address: nomad.agents[index]?.address ?? "" }, "", "linearizable");
+      openNomadBackend({ address: nomad.agents[index]?.address ?? "" }, { reads: "linearizable" });
     const { rounds, heapGrowth } = await runRounds(
       [leaderCrash, garbageCollection],
       {

@@ -1,6 +1,7 @@
 /** A real Nomad 1.6.3 behind a proxy that applies the rules of later versions. */
 
 import type { StoreBackend } from "@engenho/sdk";
+import { onlyVisible } from "@engenho/sdk/internal";
 import { describe, expect, test } from "vitest";
 import { newerRules, type StreamRefusal } from "./newer-rules.ts";
 import { startProxy } from "./proxy.ts";
@@ -30,10 +31,10 @@ async function openNewer(
   return open({ address, token, store: box.namespace, createNamespaces: true });
 }
 
-/** Watches all jobs. The returned array receives each event except bookmarks. */
+/** Watches all visible jobs. The returned array receives each event except bookmarks. */
 async function eventsOf(store: StoreBackend): Promise<readonly string[]> {
   const events: string[] = [];
-  const watch = await store.watch("Job", undefined, "json");
+  const watch = await store.watch("Job", undefined, "json", onlyVisible({}));
   void (async () => {
     for await (const event of watch) {
       if (event.type === "bookmark") continue;

@@ -4,6 +4,7 @@ import { execFile } from "node:child_process";
 import { randomUUID } from "node:crypto";
 import { promisify } from "node:util";
 import { BackendError, type ResourceRef, type StoreBackend } from "@engenho/sdk";
+import { onlyVisible } from "@engenho/sdk/internal";
 import {
   type FoundServer,
   type Nomad,
@@ -154,7 +155,7 @@ export async function shown(
   store: StoreBackend,
   name: string,
 ): Promise<{ readonly format: string; readonly text: string } | undefined> {
-  const { items } = await store.list("Job", undefined, "hcl");
+  const { items } = await store.list("Job", undefined, "hcl", onlyVisible({}));
   const found = items.find(({ ref }) => ref.name === name);
   return found && { format: found.format, text: decode(found.body) };
 }

@@ -31,6 +31,7 @@ function scatter(parts: readonly StoreBackend[]): StoreBackend {
         [...name].reduce((sum, letter) => sum + (letter.codePointAt(0) ?? 0), 0) % parts.length
       ] as StoreBackend,
     partsOf: () => parts,
+    namespacesOf: () => undefined,
   };
   const adapters = createAdapterRegistry();
   const capabilities = capabilitiesOf(routing, adapters.formats);

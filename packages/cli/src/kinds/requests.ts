@@ -17,7 +17,10 @@ async function replyOf(response: Response): Promise<KubeReply> {
 }
 
 function refusal({ status, text }: KubeReply, path: string): BackendError {
-  const { message = `HTTP ${status} for ${path}` } = text.startsWith("{") ? JSON.parse(text) : {};
+  const body = text.startsWith("{") ? JSON.parse(text) : {};
+  const { message = `HTTP ${status} for ${path}`, details } = body;
+  if (details?.storeCode === "permission_denied")
+    return new BackendError("permission_denied", message);
   return new BackendError(status === 404 ? "not_found" : "invalid_manifest", message);
 }
 

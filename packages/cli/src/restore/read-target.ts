@@ -2,6 +2,7 @@
 
 import { readKind } from "@engenho/faces/internal";
 import { BackendError, decodeSnapshot, type SnapshotEntry, type StoreBackend } from "@engenho/sdk";
+import { onlyVisible } from "@engenho/sdk/internal";
 import { asNative } from "../kinds/envelopes.ts";
 
 export interface TargetContent {
@@ -38,7 +39,7 @@ async function listKinds(store: StoreBackend, kinds: readonly string[]): Promise
   const unreadable = store.diagnostics().damaged.map(({ where }) => `${where} is damaged`);
   for (const kind of kinds) {
     try {
-      const { items } = await store.list(kind, undefined, "json");
+      const { items } = await store.list(kind, undefined, "json", onlyVisible({}));
       for (const { ref, body } of items.map(asNative)) entries.push({ ref, envelope: body });
     } catch (error) {
       if (!BackendError.is(error)) throw error;

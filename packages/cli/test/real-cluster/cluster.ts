@@ -46,6 +46,8 @@ function kubectlOn(kubeconfig: string, line: string, input = ""): Promise<string
   });
 }
 
+export type Cluster = NonNullable<Awaited<ReturnType<typeof startCluster>>>;
+
 /** Starts a cluster for the tests of one file. Returns undefined if a program is missing. */
 export async function startCluster() {
   if (!(servers.etcd && servers.server && servers.controllers && client)) return undefined;
@@ -65,8 +67,8 @@ export async function startCluster() {
   };
 
   /**
-   * The cluster's kubeconfig with a context `dev` for the user `guest`, and `ops` for the
-   * administrator in `ops`.
+   * The cluster's kubeconfig with the contexts `dev` and `tenant` for the user `guest`, and `ops`
+   * for the administrator in `ops`.
    */
   const environment = { KUBECONFIG: `${plane.kubeconfig}-contexts` };
   const address = (store: string, context = ""): string =>
@@ -113,6 +115,7 @@ export async function startCluster() {
   config.users.push({ name: "guest", user: { token: plane.guestToken } });
   config.contexts.push(
     { name: "dev", context: { cluster: "tests", user: "guest", namespace: "team" } },
+    { name: "tenant", context: { cluster: "tests", user: "guest", namespace: "tenant" } },
     { name: "ops", context: { cluster: "tests", user: "admin", namespace: "ops" } },
   );
   await writeFile(environment.KUBECONFIG, JSON.stringify(config));

@@ -9,6 +9,7 @@ import { describe, expect, test } from "vitest";
 import { openStore } from "../../src/index.ts";
 import { fileWith, temporaryDirectory } from "../support.ts";
 import { eventually, startCluster } from "./cluster.ts";
+import { confinedUserTests } from "./confined-user.ts";
 import { configMap, definition, deployment, manifest, namespace } from "./manifests.ts";
 
 const started = await startCluster();
@@ -37,6 +38,10 @@ describe.skipIf(started === undefined)("on a real cluster", { timeout: 600_000 }
     serve,
     collectGarbage,
   } = started;
+
+  describe("a user with rights in one namespace", () => {
+    confinedUserTests(started);
+  });
 
   test("serve shows the cluster's own values, and deletes nothing when a definition leaves the store", async () => {
     const store = address("served");

@@ -1,7 +1,7 @@
 /** Opens a watch on each of several stores and joins them, for a mix or a federation. */
 
 import type { StoreBackend, Watch, WatchOptions } from "@engenho/sdk";
-import { awaitsOtherPrograms, inBackground, KeepAlive } from "@engenho/sdk/internal";
+import { awaitsOtherPrograms, inBackground, KeepAlive, passHints } from "@engenho/sdk/internal";
 import { type Cursors, type CursorScope, joinCursors, splitCursor } from "./cursors.ts";
 import { JoinedWatch, type WatchedParts } from "./joined-watch.ts";
 
@@ -27,11 +27,11 @@ export async function joinWatches(
   const open = (cursors?: Cursors): Promise<ReadonlyMap<StoreBackend, Watch>> =>
     openAll(parts, (part) => {
       const from = cursors?.get(part);
-      const limits = {
+      const limits = passHints(options, {
         bufferLimit,
         ...(signal && { signal }),
         ...(skipDamaged && { skipDamaged }),
-      };
+      });
       // A quiet part is still being read after the reader has stopped.
       return owner.watch(part, inBackground(from ? { ...limits, since: from } : limits));
     });

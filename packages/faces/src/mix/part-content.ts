@@ -10,6 +10,7 @@ import {
   type StoreBackend,
   writeJson,
 } from "@engenho/sdk";
+import { onlyVisible } from "@engenho/sdk/internal";
 import { acceptsEnvelopes } from "./draft.ts";
 import { entryOf, formatsOf } from "./kinds.ts";
 import { withoutRecord } from "./record-slot.ts";
@@ -82,7 +83,8 @@ export async function readKind(
 ): Promise<readonly SnapshotEntry[]> {
   const wanted = acceptsEnvelopes(part, kind) ? "native" : (formatsOf(part, kind)[0] ?? "json");
   const entries: SnapshotEntry[] = [];
-  for await (const event of await part.watch(kind, undefined, wanted, { skipDamaged: true })) {
+  const options = onlyVisible({ skipDamaged: true });
+  for await (const event of await part.watch(kind, undefined, wanted, options)) {
     if (event.type !== "added") break;
     const { ref, format, body } = event.resource;
     const envelope = format === "native" ? body : encodeEnvelope({ ref, format, payload: body });

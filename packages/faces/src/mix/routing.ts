@@ -32,6 +32,8 @@ export interface Placement {
   partOf(ref: Place | ResourceRef): StoreBackend;
   /** The parts that can store resources of a kind, in one namespace if it is given. */
   partsOf(kind: string, namespace?: string): readonly StoreBackend[];
+  /** The namespaces in which a part stores a kind. Undefined if it gets the unnamed ones. */
+  namespacesOf(kind: string, part: StoreBackend): readonly string[] | undefined;
 }
 
 /** A placeholder for any kind or namespace that no route names. It is not valid in a reference. */
@@ -90,6 +92,11 @@ export class Routing implements Placement {
     const namespaces = [undefined, unnamed, ...this.namedNamespaces];
     const reached = new Set(namespaces.map((one) => this.#match(kind, one).backend));
     return this.parts.filter((part) => reached.has(part));
+  }
+
+  namespacesOf(kind: string, part: StoreBackend): readonly string[] | undefined {
+    if (this.#match(kind, unnamed).backend === part) return undefined;
+    return this.namedNamespaces.filter((one) => this.#match(kind, one).backend === part);
   }
 
   /** The parts that can store resources of any kind in this namespace. */

@@ -7,8 +7,9 @@ import {
   type StoreBackend,
   type Watch,
   type WatchEvent,
+  type WatchOptions,
 } from "@engenho/sdk";
-import { inBackground, SharedCall } from "@engenho/sdk/internal";
+import { inBackground, onlyVisible, SharedCall } from "@engenho/sdk/internal";
 
 /** The delay before a failed watch is reopened, unless a request needs it sooner. */
 const retryMs = 1_000;
@@ -45,6 +46,8 @@ export class KindFeed {
   #isReplaying = true;
   #onIdle: (() => void) | undefined;
   #retry: NodeJS.Timeout | undefined;
+  /** Whether the store has refused to show the whole kind, so that the feed may lack a part. */
+  #isPartial = false;
   #isClosed = false;
 
   constructor(store: StoreBackend, kind: string, reader: FeedReader) {
@@ -72,11 +75,34 @@ export class KindFeed {
     return this.#catchUp.result();
   }
 
+  /**
+   * @param namespace Undefined for all.
+   * @throws BackendError `permission_denied` if the feed lacks objects there that may exist.
+   */
+  async checkVisible(namespace: string | undefined): Promise<void> {
+    if (!this.#isPartial) return;
+    const watch = await this.#store.watch(this.#kind, namespace, "json", watchOptions);
+    await watch.close();
+  }
+
   async close(): Promise<void> {
     this.#isClosed = true;
     clearTimeout(this.#retry);
     this.#loaded?.reject(closedError());
     await this.#watch?.close();
+  }
+
+  /** Watches the whole kind, or else the part of it that the store's user may see. */
+  async #open(options: WatchOptions): Promise<Watch> {
+    if (this.#isPartial)
+      return this.#store.watch(this.#kind, undefined, "json", onlyVisible(options));
+    try {
+      return await this.#store.watch(this.#kind, undefined, "json", options);
+    } catch (error) {
+      if (!BackendError.is(error, "permission_denied")) throw error;
+      this.#isPartial = true;
+      return this.#open(options);
+    }
   }
 
   async #catchUpOnce(): Promise<void> {
@@ -107,7 +133,7 @@ export class KindFeed {
   async #synchronize(): Promise<{ position: string | undefined; missed: number }> {
     const isCountable = this.#store.capabilities.resume && !this.#isReplaying;
     const options = { ...watchOptions, ...(this.#cursor !== undefined && { since: this.#cursor }) };
-    const watch = await this.#store.watch(this.#kind, undefined, "json", options);
+    const watch = await this.#open(options);
     let missed = isCountable ? 0 : Number.POSITIVE_INFINITY;
     for await (const event of watch) {
       // Such a store would replay the whole kind for every request.
@@ -123,7 +149,7 @@ export class KindFeed {
 
   async #follow(loaded: PromiseWithResolvers<void>): Promise<void> {
     try {
-      this.#watch = await this.#store.watch(this.#kind, undefined, "json", watchOptions);
+      this.#watch = await this.#open(watchOptions);
       if (this.#isClosed) await this.#watch.close();
       await this.#consume(this.#watch, loaded);
       throw new BackendError("closed", "the store is closed");

@@ -25,9 +25,12 @@ export async function resolveTarget(
       targetOf(path, await store.kinds()) ??
       targetOf(path, await store.discover());
     if (target === undefined) throw unknownResource(path, await store.kinds());
-    if (!store.needsCatchUp || acceptsStale) return target;
-    const hasDefinition = target.kind.custom !== undefined && store.simulates(definitionKind);
     const { kind, namespace } = target;
+    if (!store.needsCatchUp || acceptsStale) {
+      await store.checkVisible(kind, namespace);
+      return target;
+    }
+    const hasDefinition = kind.custom !== undefined && store.simulates(definitionKind);
     const definition = { namespace: undefined, name: qualifiedName(kind) };
     const mayCreate = namespace !== undefined && !["GET", "DELETE"].includes(request.method);
     // Together, these cost the store one round trip.
@@ -50,9 +53,14 @@ async function catchUpObjects(
 ): Promise<void> {
   const { kind, namespace, name } = target;
   if (!isStored(kind)) return;
-  if (name !== undefined && !isWatch(target, query)) await store.catchUp(kind, { namespace, name });
+  if (name !== undefined && !isWatch(target, query)) {
+    await store.catchUp(kind, { namespace, name });
+    return;
+  }
   // A managed create catches up later, with just the object that its body names.
-  else if (method !== "POST" || store.simulates(kind, namespace)) await store.catchUp(kind);
+  if (method === "POST" && !store.simulates(kind, namespace)) return;
+  await store.catchUp(kind);
+  await store.checkVisible(kind, namespace);
 }
 
 function unknownResource({ plural, apiVersion }: ResourcePath, kinds: readonly Kind[]): ApiError {

@@ -1,0 +1,33 @@
+/** What one `@engenho` package tells the driver of another about a call, beyond the contract. */
+
+/** A symbol passes through wrappers that copy the options, and other backends ignore it. */
+const key = Symbol.for("engenho.hints");
+
+/** A driver finds them on the scope of `checkReadable`. */
+export interface Hints {
+  /**
+   * For a list or watch without a namespace: the namespaces in which it must be complete. It may
+   * lack what the user may not see elsewhere. Default: all, and the cluster-scoped resources.
+   */
+  readonly neededNamespaces?: readonly string[];
+}
+
+/** Returns a copy that carries these hints in addition to its own. */
+export function withHints<Carrier extends object>(carrier: Carrier, hints: Hints): Carrier {
+  return { ...carrier, [key]: { ...hintsOf(carrier), ...hints } };
+}
+
+/** Returns `to` itself if `from` has no hints. */
+export function passHints<Carrier extends object>(from: object, to: Carrier): Carrier {
+  return key in from ? withHints(to, hintsOf(from)) : to;
+}
+
+/** Empty if it has none. */
+export function hintsOf(carrier: object | undefined): Hints {
+  return (Reflect.get(carrier ?? {}, key) as Hints | undefined) ?? {};
+}
+
+/** Marks a list or watch whose caller wants whatever the user may see, even if that is nothing. */
+export function onlyVisible<Options extends object>(options: Options): Options {
+  return withHints(options, { neededNamespaces: [] });
+}
