@@ -1,6 +1,6 @@
 /** Tasks on a real Nomad client: they run, change and stop, and `live` reports their state. */
 
-import { chmod, mkdtemp, readFile, rm } from "node:fs/promises";
+import { chmod, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { existsSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -16,12 +16,17 @@ const noRetries = `restart {\nattempts = 0\nmode = "fail"\n}\nreschedule {\natte
 const batch = 'type = "batch"';
 
 /** A file to which each start of a task appends its process ID. */
-async function startLog(): Promise<{ record: string; pids: () => Promise<readonly string[]> }> {
+async function startLog(): Promise<{
+  file: string;
+  record: string;
+  pids: () => Promise<readonly string[]>;
+}> {
   const directory = await mkdtemp(join(tmpdir(), "engenho-nomad-"));
   onTestFinished(() => rm(directory, { recursive: true }));
   await chmod(directory, 0o777); // The agent may run as another user.
   const file = join(directory, "pids");
   return {
+    file,
     record: `echo $$ >> ${file}`,
     pids: async () => (await readFile(file, "utf8").catch(() => "")).split("\n").filter(Boolean),
   };
@@ -117,6 +122,56 @@ describe.skipIf(server === undefined)("tasks", () => {
     await store.delete(ref);
     expect((await box.open()).resourceCount()).toBe(0);
     expect(await allocationCount(box)).toBe(2);
+  });
+
+  test.for([
+    ["completed", "true", "complete"],
+    ["failed", "false", "failed"],
+  ])("a comment edit does not repeat a %s part of a running batch job", async (row) => {
+    const [, ending, status] = row;
+    const box = await sandbox();
+    const store = await box.open();
+    const { record, pids } = await startLog();
+    const gate = await startLog();
+    const second = `until [ -e ${gate.file} ]; do sleep 0.1; done`;
+    const script = `${record}; if [ $NOMAD_ALLOC_INDEX = 0 ]; then ${ending}; else ${second}; fi`;
+    const file = (job: string) => jobFile("web", { job, group: `count = 2\n${noRetries}`, script });
+    const statuses = async () =>
+      (await box.request<{ ClientStatus: string }[]>("GET", "job/web/allocations"))
+        .map(({ ClientStatus }) => ClientStatus)
+        .toSorted();
+    await store.apply("hcl", file(batch));
+    await expect.poll(statuses, eventually).toEqual([status, "running"]);
+
+    const edited = file(`${batch} # edited`);
+    const refusal = await failureOf(store.apply("hcl", edited));
+    expect(refusal).toMatchObject({ code: "conflict", outcome: "none" });
+    await writeFile(gate.file, "");
+    await expect.poll(() => box.job("web"), eventually).toMatchObject({ Status: "dead" });
+    await store.apply("hcl", edited);
+    expect(await allocationCount(box)).toBe(2);
+    expect(await pids()).toHaveLength(2);
+  });
+
+  test("a running batch job takes a comment before any part has finished, and a change at any time", async () => {
+    const box = await sandbox();
+    const store = await box.open();
+    const { record, pids } = await startLog();
+    const script = `${record}; if [ $NOMAD_ALLOC_INDEX = 0 ]; then exec sleep 100; fi`;
+    const file = (job: string, count: number) =>
+      jobFile("web", { job: `${batch}\n${job}`, group: `count = ${count}`, script });
+    await store.apply("hcl", file("", 1));
+    await expectReady(store, box);
+    await store.apply("hcl", file("# edited", 1));
+    expect(await allocationCount(box)).toBe(1);
+
+    await store.apply("hcl", file("", 2));
+    await expect
+      .poll(() => box.request("GET", "job/web/allocations"), eventually)
+      .toContainEqual(expect.objectContaining({ ClientStatus: "complete" }));
+    await store.apply("hcl", file('meta { run = "2" }', 2));
+    await expect.poll(pids, eventually).toHaveLength(4);
+    await store.delete(box.ref("web"));
   });
 
   test("a finished batch job with tokens does not run again after a comment edit", async () => {

@@ -12,6 +12,7 @@ import {
   refusalOf,
   warningLines,
 } from "../api/api-error.ts";
+import { hasFinishedWork } from "./finished-work.ts";
 import type { Draft } from "./job-drafts.ts";
 import { readJob, type Source } from "./job-history.ts";
 import type { JobLocks } from "./job-locks.ts";
@@ -159,16 +160,15 @@ export class JobWriter {
       [metaKeys.legacyChange]: live?.Meta?.[metaKeys.legacyChange],
       [metaKeys.finished]: undefined,
     });
-    if (live === undefined || !(await this.#wouldRepeatBatch(next, live))) return next;
+    if (live === undefined || !(await hasFinishedWork(this.#options.client, live))) return next;
+    if (!(await this.#changesOnlySource(next, live))) return next;
+    // Nomad runs every new version of a batch job in full, unless that version is stopped.
+    if (live.Status !== "dead") throw partlyFinishedError();
     return withMeta({ ...next, Stop: true }, { [metaKeys.finished]: String(version) });
   }
 
-  /**
-   * Whether the job is a finished batch job of which only the source changes, as when a comment is
-   * edited. Nomad runs every new version of a batch job unless that version is stopped.
-   */
-  async #wouldRepeatBatch(next: Partial<Job>, current: Job): Promise<boolean> {
-    if (current.Type !== "batch" || current.Status !== "dead") return false;
+  /** Whether the job itself stays the same, as when a comment is edited. */
+  async #changesOnlySource(next: Partial<Job>, current: Job): Promise<boolean> {
     const unmarked = withMeta(withMark({ ...next, Stop: current.Stop ?? false }, markOf(current)), {
       [metaKeys.finished]: current.Meta?.[metaKeys.finished],
     });
@@ -265,6 +265,13 @@ function foreignJobError({ ID, Stop }: Job): ForeignObjectError {
   return new ForeignObjectError(
     `the ${Stop === true ? "stopped " : ""}job ${ID} exists and does not belong to this store; to take it over, set adopt: true (in an address: ?adopt=true)`,
   );
+}
+
+/** Nomad stores a source only with a new version, and stopping that would end the rest. */
+function partlyFinishedError(): BackendError {
+  const reason =
+    "the file describes the batch job that is running, and storing it would run its finished allocations again; apply it once the job has finished";
+  return new BackendError("conflict", reason, { outcome: "none" });
 }
 
 function refusalError(refused: ApiResponse, job: Partial<Job>): BackendError {
