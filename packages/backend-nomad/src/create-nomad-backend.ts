@@ -10,7 +10,7 @@ import { blankTokens } from "./jobs/job-tokens.ts";
 import { nomadJson } from "./jobs/nomad-json.ts";
 import { NomadDriver } from "./nomad-driver.ts";
 import { checkOptions, type NomadBackendOptions } from "./nomad-options.ts";
-import type { Environment } from "./nomad-variables.ts";
+import { type Environment, jobVariablesOf } from "./nomad-variables.ts";
 
 /** The backend's name in errors and diagnostics. */
 const backendName = "nomad-http";
@@ -53,7 +53,7 @@ interface InternalSettings {
 /** Like {@link createNomadBackend}, for the plugin and for tests. */
 export async function openNomadBackend(
   options: NomadBackendOptions,
-  { prefix = "", scratchName, reads = "read-your-writes", environment }: InternalSettings,
+  { prefix = "", scratchName, reads = "read-your-writes", environment = {} }: InternalSettings,
 ): Promise<StoreBackend> {
   checkOptions(options);
   const { namespace, timeoutMs = defaultTimeoutMs } = options;
@@ -66,7 +66,8 @@ export async function openNomadBackend(
     prefix,
     scratchName,
     only: namespace,
-    isNarrowed: namespace !== undefined && namespace === environment?.["NOMAD_NAMESPACE"],
+    isNarrowed: namespace !== undefined && namespace === environment["NOMAD_NAMESPACE"],
+    variables: jobVariablesOf(environment),
     defaultNamespace,
     adopt: options.adopt ?? false,
     createNamespaces: options.createNamespaces ?? false,

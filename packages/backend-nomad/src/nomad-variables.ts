@@ -15,6 +15,7 @@ import {
   withoutUndefined,
 } from "@engenho/sdk/internal";
 import type { Tls } from "./api/tls-options.ts";
+import type { JobVariables } from "./jobs/job-variables.ts";
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -91,17 +92,22 @@ export function hasTlsSettings(environment: Environment): boolean {
   return Object.entries(environment).some(([name, value]) => value && tlsVariable.test(name));
 }
 
+/** As for `nomad`, an empty value counts. */
+export function jobVariablesOf(environment: Environment): JobVariables {
+  const prefix = "NOMAD_VAR_";
+  const variables = new Map<string, string>();
+  for (const [name, value] of Object.entries(environment)) {
+    if (name.startsWith(prefix) && value !== undefined)
+      variables.set(name.slice(prefix.length), value);
+  }
+  return variables;
+}
+
 export function warnOfIgnoredVariables(environment: Environment, server: URL): void {
   for (const [variable, value] of Object.entries(environment)) {
-    if (!value) continue;
-    if (variable.startsWith("NOMAD_VAR_")) {
-      const advice =
-        "jobs get the defaults of their variables; apply `nomad job run -output` instead";
-      warnOfIgnoredVariable(variable, advice);
-    } else if (server.protocol === "http:" && tlsVariable.test(variable)) {
-      const advice = `${server.host} is reached without TLS, unless NOMAD_ADDR names it with https://`;
-      warnOfIgnoredVariable(variable, advice);
-    }
+    if (!value || server.protocol !== "http:" || !tlsVariable.test(variable)) continue;
+    const advice = `${server.host} is reached without TLS, unless NOMAD_ADDR names it with https://`;
+    warnOfIgnoredVariable(variable, advice);
   }
   if (server.protocol !== "unix:") warnOfIgnoredProxy(environment, server);
 }

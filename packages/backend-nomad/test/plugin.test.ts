@@ -12,7 +12,7 @@ import { conformanceBin } from "@engenho/testbed";
 import { expect, onTestFinished, test } from "vitest";
 import { plugin } from "../src/index.ts";
 import { startProxy } from "./proxy.ts";
-import { jobFile, sandboxes, server } from "./support.ts";
+import { failureOf, jobFile, sandboxes, server } from "./support.ts";
 
 const sandbox = sandboxes({ acl: true });
 
@@ -70,6 +70,48 @@ test.skipIf(server === undefined)(
     expect([...logins]).toEqual([`Basic ${Buffer.from(login).toString("base64")}`]);
   },
 );
+
+test.skipIf(server === undefined)("a job never ignores a NOMAD_VAR_ that it declares", async () => {
+  const box = await sandbox();
+  const openWith = async (variables: NodeJS.ProcessEnv) => {
+    const environment = {
+      ...variables,
+      NOMAD_ADDR: box.cluster.address,
+      NOMAD_NAMESPACE: box.namespace,
+      NOMAD_TOKEN: box.cluster.managementToken,
+    };
+    const location = plugin.parse("nomad:?timeout=1m", { base: ".", environment });
+    const store = await location.open({ create: true, defaultNamespace: "default" });
+    onTestFinished(() => store.close());
+    return store;
+  };
+  const file = Buffer.concat([
+    Buffer.from('variable "stage" { default = "test" }\nvariables {\n  size = 3\n}\n'),
+    jobFile("web", { job: "meta {\nstage = var.stage\nsize = var.size\n}" }),
+  ]);
+  const production = await openWith({ NOMAD_VAR_stage: "production" });
+  const refusal = await failureOf(production.apply("hcl", file));
+  expect(refusal).toMatchObject({ code: "invalid_manifest", outcome: "none" });
+  expect(refusal.reason).toMatch(/NOMAD_VAR_stage.*nomad job run -output/);
+  expect(refusal.reason).not.toContain("production");
+
+  const harmless = { NOMAD_VAR_stage: "test", NOMAD_VAR_size: "3", NOMAD_VAR_other: "x" };
+  const store = await openWith(harmless);
+  await store.apply("hcl", file);
+  const snapshot = await store.snapshot();
+  for (const variables of [{ NOMAD_VAR_stage: "" }, { NOMAD_VAR_size: "4" }]) {
+    const unchanged = (await openWith(variables)).apply("hcl", file);
+    await expect(unchanged).rejects.toMatchObject({ code: "invalid_manifest" });
+  }
+
+  const rendered = await box.command(["job", "run", "-output", "-"], file, {
+    NOMAD_VAR_stage: "production",
+  });
+  await production.apply("json", Buffer.from(rendered));
+  expect((await box.job("web")).Meta).toMatchObject({ stage: "production" });
+  await production.restore(snapshot);
+  expect((await box.job("web")).Meta).toMatchObject({ stage: "test" });
+});
 
 test("destroy refuses an address that is not a scratch store", async () => {
   await expect(plugin.testing?.destroy("nomad://127.0.0.1:1/shop")).rejects.toMatchObject({

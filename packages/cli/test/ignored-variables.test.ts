@@ -26,8 +26,8 @@ test.for([
   ],
   [
     "nomad://127.0.0.1:1",
-    { NOMAD_VAR_password: "hunter2", NOMAD_SKIP_VERIFY: "1" },
-    { NOMAD_REGION: "eu", NOMAD_ALLOC_ID: "1", HTTP_PROXY: "http://proxy" },
+    { NOMAD_TLS_SERVER_NAME: "hunter2", NOMAD_SKIP_VERIFY: "1" },
+    { NOMAD_REGION: "eu", NOMAD_VAR_size: "1", NOMAD_ALLOC_ID: "1", HTTP_PROXY: "http://proxy" },
   ],
   [
     "kube:none",
@@ -73,7 +73,7 @@ test.for([
 
 test("the command prints such a warning as one line", () => {
   const args = [bin, "get", "jobs", "-s", "nomad://127.0.0.1:1"];
-  const env = { ...process.env, NOMAD_VAR_size: "1" };
+  const env = { ...process.env, NOMAD_SKIP_VERIFY: "1" };
   const { stderr } = spawnSync(process.execPath, args, { env, encoding: "utf8" });
-  expect(stderr).toMatch(/^warning: NOMAD_VAR_size is ignored: .*\n.*cannot reach Nomad.*\n$/);
+  expect(stderr).toMatch(/^warning: NOMAD_SKIP_VERIFY is ignored: .*\n.*cannot reach Nomad.*\n$/);
 });
