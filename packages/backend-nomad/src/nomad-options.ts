@@ -70,7 +70,8 @@ export interface NomadBackendOptions {
   /**
    * Whether a write holds a lock in a Nomad variable. Without it, two simultaneous writes with the
    * same `ifRevision` may both succeed. Turn it off only if a single handle writes, or if your
-   * servers check `EnforceIndex` atomically. Default true.
+   * servers check `EnforceIndex` atomically. Default true: a write with `ifRevision` is refused if
+   * the token may not take the lock.
    */
   readonly lock?: boolean;
   /** How long to wait for each response of the server, in milliseconds. Default 10,000. */

@@ -80,7 +80,7 @@ describe.skipIf(server === undefined)("ACLs", () => {
   });
 
   test.each(["one namespace", "all namespaces"])(
-    "a policy without variables works in %s, and warns before the first write",
+    "a policy without variables allows only plain writes in %s, and warns of that",
     async (scope) => {
       const box = await sandbox();
       const { address } = box.cluster;
@@ -88,16 +88,37 @@ describe.skipIf(server === undefined)("ACLs", () => {
         scope === "one namespace"
           ? await box.open({ token: await tokenWith(box, jobRights) })
           : await open({ address, store: "all", token: await tokenWith(box, jobRights, "*") });
-      const warnings = [expect.stringMatching(/cannot take locks .* may both succeed/)];
+      const warnings = [expect.stringMatching(/cannot take locks .* are refused/)];
       expect(store.diagnostics()["warnings"]).toEqual(warnings);
       const { ref, revision } = await store.apply("hcl", jobFile("web"));
-      await store.apply("hcl", jobFile("web", { job: "# edited" }), { ifRevision: revision });
-      const stale = await failureOf(store.delete(ref, { ifRevision: revision }));
-      expect(stale).toMatchObject({ code: "conflict" });
+      const edited = jobFile("web", { job: "# edited" });
+      for (const write of [
+        () => store.apply("hcl", edited, { ifRevision: revision }),
+        () => store.apply("hcl", jobFile("new"), { ifRevision: "absent" }),
+        () => store.delete(ref, { ifRevision: revision }),
+      ])
+        expect(await failureOf(write())).toMatchObject({
+          code: "permission_denied",
+          outcome: "none",
+          reason: expect.stringContaining("?lock=false"),
+        });
+      const snapshot = await store.snapshot();
+      expect(await store.get(ref, "hcl")).toMatchObject({ revision });
+      await store.apply("hcl", edited);
+      await store.restore(snapshot);
       await store.delete(ref);
       expect(store.diagnostics()["warnings"]).toEqual(warnings);
     },
   );
+
+  test("with lock: false, such a policy allows ifRevision", async () => {
+    const box = await sandbox();
+    const store = await box.open({ token: await tokenWith(box, jobRights), lock: false });
+    const { ref, revision } = await store.apply("hcl", jobFile("web"), { ifRevision: "absent" });
+    await store.apply("hcl", jobFile("web", { job: "# edited" }), { ifRevision: revision });
+    const stale = await failureOf(store.delete(ref, { ifRevision: revision }));
+    expect(stale).toMatchObject({ code: "conflict" });
+  });
 
   test("a token that cannot delete locks gets a warning", async () => {
     const box = await sandbox();

@@ -1,10 +1,11 @@
 /** A token or a variable that hides Nomad's other namespaces never makes them look empty. */
 
+import { mix } from "@engenho/faces";
 import { BackendError } from "@engenho/sdk";
 import { nomad, serverForTests, startNomad } from "@engenho/testbed";
 import { afterAll, describe, expect, test } from "vitest";
 import { openStore } from "../src/index.ts";
-import { fileWith, start } from "./support.ts";
+import { fileWith, start, temporaryDirectory } from "./support.ts";
 
 const server = await serverForTests(nomad);
 const cluster = server && (await startNomad({ server, acl: true }));
@@ -84,12 +85,27 @@ describe.skipIf(cluster === undefined)("with jobs in two namespaces", async () =
       expect(await start(args, environment).ended, args[0]).toMatchObject({ status: 0 });
     const routes = [{ kinds: ["Job"], namespaces: ["default"], store: address }];
     const faces = [{ name: "a", protocol: "kubernetes", store: { routes, otherwise: "./rest" } }];
-    const mix = await fileWith("cluster.yaml", JSON.stringify({ faces }));
-    expect(await run(`apply -f ${file}`, environment, mix)).toMatchObject({ status: 0 });
-    expect(await run("get jobs.nomad -A -o name", environment, mix)).toMatchObject({
+    const mixed = await fileWith("cluster.yaml", JSON.stringify({ faces }));
+    expect(await run(`apply -f ${file}`, environment, mixed)).toMatchObject({ status: 0 });
+    expect(await run("get jobs.nomad -A -o name", environment, mixed)).toMatchObject({
       stdout: "job.nomad/mine\njob.nomad/new",
     });
     await run("delete job new", environment);
+  });
+
+  test("a token for one, which may not lock, still moves jobs in and out", async () => {
+    const directory = await temporaryDirectory();
+    const openNomad = () => openStore(`${address}/moves`, { environment: users.token });
+    {
+      await using local = await openStore(directory, { create: true });
+      await local.apply("hcl", Buffer.from(jobIn("default", "moved")));
+    }
+    const routes = [{ kinds: ["Job"], backend: await openNomad() }];
+    await (await mix({ routes, otherwise: await openStore(directory), misplaced: "move" })).close();
+    expect(await cluster.request("GET", "job/moved")).toMatchObject({ Stop: false });
+    const retired = [await openNomad()];
+    await (await mix({ routes: [], otherwise: await openStore(directory), retired })).close();
+    expect(await cluster.request("GET", "job/moved")).toMatchObject({ Stop: true });
   });
 
   test("a token for all namespaces lists them, except one that it is denied", async () => {

@@ -15,6 +15,7 @@ import { type JobKey, keyOf, namespaceOf } from "./job.ts";
 
 /** The path below which the lock variables are stored, in the namespace of their job. */
 const lockDirectory = "engenho/locks";
+const lockRemedy = `grant read, write and destroy on the variables ${lockDirectory}/*`;
 
 /**
  * A lock that has not been renewed for this long is taken over. Each waiting handle measures the
@@ -58,17 +59,16 @@ export class JobLocks {
 
   /** What the token's permissions keep the locks from doing, for `diagnostics()`. */
   get warnings(): readonly string[] {
-    const remedy = `grant read, write and destroy on the variables ${lockDirectory}/*`;
     return [
       ...Array.from(
         this.#denied,
         (namespace) =>
-          `the token cannot take locks in namespace ${namespace}, so two simultaneous writes with the same ifRevision may both succeed: ${remedy}`,
+          `the token cannot take locks in namespace ${namespace}, so writes with ifRevision are refused there: ${lockRemedy}`,
       ),
       ...Array.from(
         this.#undeletable,
         (namespace) =>
-          `the token cannot release locks in namespace ${namespace}, so a job's next write waits ${leaseMs} ms: ${remedy}`,
+          `the token cannot release locks in namespace ${namespace}, so a job's next write waits ${leaseMs} ms: ${lockRemedy}`,
       ),
     ];
   }
@@ -89,13 +89,16 @@ export class JobLocks {
   }
 
   /**
-   * Runs `write` while holding the job's lock, or without it if the token may not write locks.
+   * Runs `write` while holding the job's lock.
    *
-   * @throws BackendError `locked` if other handles hold the lock for the whole timeout.
+   * @param needsLock If false, `write` also runs if the token may not write locks.
+   * @throws BackendError `locked` if other handles hold the lock for the whole timeout, and
+   *   `permission_denied` if it is needed and denied.
    */
-  async hold<T>(job: JobKey, write: () => Promise<T>): Promise<T> {
+  async hold<T>(job: JobKey, needsLock: boolean, write: () => Promise<T>): Promise<T> {
     await this.#releases.get(keyOf(job));
     const acquired = await this.#acquire(job);
+    if (acquired === "denied" && needsLock) throw deniedError(job);
     if (acquired === "denied") return await write();
 
     const lock: HeldLock = { job, index: acquired, isHeld: true };
@@ -201,6 +204,13 @@ export class JobLocks {
           : undefined,
     });
   }
+}
+
+function deniedError(job: JobKey): BackendError {
+  const reason =
+    `ifRevision needs a lock, which the token cannot take in namespace ${namespaceOf(job)}; ${lockRemedy}, ` +
+    "or set lock: false (in an address: ?lock=false) if no other handle writes";
+  return new BackendError("permission_denied", reason, { outcome: "none" });
 }
 
 function holderOf({ text }: ApiResponse): string | undefined {

@@ -41,6 +41,12 @@ export interface JobWriterOptions extends StoreScope {
   readonly preserveCounts: boolean;
 }
 
+/** The job that a write is for. */
+interface Target extends JobKey {
+  /** Whether the caller relies on the write's condition, which is atomic only under the lock. */
+  readonly needsLock: boolean;
+}
+
 /** A registration that succeeded. */
 interface Registration {
   /** The job's new `JobModifyIndex`. */
@@ -73,7 +79,7 @@ export class JobWriter {
   }
 
   /** @param change An ID that is unique to this write. */
-  async put(key: JobKey, draft: Draft, expected: Expected, change: string): Promise<Registered> {
+  async put(key: Target, draft: Draft, expected: Expected, change: string): Promise<Registered> {
     for (let attempt = 1; ; attempt++) {
       // A creation skips the read: index 0 makes Nomad refuse it if any job has the ID.
       const skipsRead = attempt === 1 && expected === "absent";
@@ -92,7 +98,7 @@ export class JobWriter {
    * own `DELETE` has no precondition, so the job is registered again with `Stop: true`. Nomad's
    * garbage collection removes it later.
    */
-  async stop(key: JobKey, expected: Expected): Promise<number | undefined> {
+  async stop(key: Target, expected: Expected): Promise<number | undefined> {
     for (let attempt = 1; ; attempt++) {
       const current = await this.#readExpected(key, expected);
       if (current === undefined || !isOwn(current, this.#options)) return undefined;
@@ -110,7 +116,7 @@ export class JobWriter {
         if (error.retryable) throw error;
         // A registration needs rights on the job's volumes, and must pass the validation and
         // policies of today.
-        const index = await this.#deregister(current, "stop");
+        const index = await this.#deregister(key, current, "stop");
         if (index !== undefined) return index;
       }
       if (attempt === maxAttempts) throw error;
@@ -187,7 +193,7 @@ export class JobWriter {
 
   /** Returns the response if Nomad refused the registration. */
   #register(
-    key: JobKey,
+    key: Target,
     job: Partial<Job>,
     current: Job | undefined,
     source?: Source,
@@ -223,7 +229,7 @@ export class JobWriter {
    * Removes the cause of a refusal where that is allowed. Returns whether another attempt can
    * succeed.
    */
-  async #prepareRetry(refused: ApiResponse, key: JobKey, current?: Job): Promise<boolean> {
+  async #prepareRetry(refused: ApiResponse, key: Target, current?: Job): Promise<boolean> {
     const refusal = refusalOf(refused);
     if (refusal === "unknown namespace" && this.#options.createNamespaces) {
       const body = { Name: namespaceOf(key), Description: this.#options.scratchName };
@@ -234,7 +240,7 @@ export class JobWriter {
     if (refusal === "type change" && current?.Stop === true && !isOwn(current, this.#options)) {
       // Nomad does not let even a stopped job change its type, so a deleted job would block its
       // name until garbage collection.
-      await this.#deregister(current, "purge");
+      await this.#deregister(key, current, "purge");
       return true;
     }
     return refusal === "index mismatch";
@@ -244,9 +250,9 @@ export class JobWriter {
    * Uses Nomad's own `DELETE`. Returns the new index, or undefined if the job has changed since it
    * was read.
    */
-  #deregister(job: Job, mode: "stop" | "purge"): Promise<number | undefined> {
+  #deregister(key: Target, job: Job, mode: "stop" | "purge"): Promise<number | undefined> {
     const { client } = this.#options;
-    return this.#locked(job, async () => {
+    return this.#locked(key, async () => {
       // The request has no precondition. Under the lock, no other handle can change the job after
       // this read.
       if ((await readJob(client, job))?.JobModifyIndex !== job.JobModifyIndex) return undefined;
@@ -256,8 +262,8 @@ export class JobWriter {
     });
   }
 
-  #locked<T>(key: JobKey, write: () => Promise<T>): Promise<T> {
-    return this.#options.locks?.hold(key, write) ?? write();
+  #locked<T>(key: Target, write: () => Promise<T>): Promise<T> {
+    return this.#options.locks?.hold(key, key.needsLock, write) ?? write();
   }
 }
 

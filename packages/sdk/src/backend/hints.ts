@@ -3,13 +3,21 @@
 /** A symbol passes through wrappers that copy the options, and other backends ignore it. */
 const key = Symbol.for("engenho.hints");
 
-/** A driver finds them on the scope of `checkReadable`. */
+/**
+ * A driver finds them on the scope of `checkReadable`, the entry of `check` and `put`, and the
+ * options of `remove`.
+ */
 export interface Hints {
   /**
    * For a list or watch without a namespace: the namespaces in which it must be complete. It may
    * lack what the user may not see elsewhere. Default: all, and the cluster-scoped resources.
    */
   readonly neededNamespaces?: readonly string[];
+  /**
+   * Whether the caller relies on a write's condition, which may otherwise be the SDK's own.
+   * Default: true for an `ifRevision` on a shared store.
+   */
+  readonly needsCondition?: boolean;
 }
 
 /** Returns a copy that carries these hints in addition to its own. */

@@ -15,6 +15,7 @@ import { awaitWrite, Deadline, WriteTicket } from "./await-write.ts";
 import type { Driver, Expected, Written } from "../driver.ts";
 import { checkEntry, driverFailure } from "./driver-calls.ts";
 import { type Draft, type Entry, entryOf } from "../cache/entry.ts";
+import { hintsOf, passHints, withHints } from "../hints.ts";
 import type { CacheUpdater } from "../changes/cache-updater.ts";
 import {
   type DriverCall,
@@ -102,7 +103,9 @@ export class Writer {
     });
   }
 
-  apply(draft: Draft, { ifRevision, signal }: WriteOptions): Promise<ApplyResult> {
+  apply(draft: Draft, options: WriteOptions): Promise<ApplyResult> {
+    const { ifRevision, signal } = options;
+    const hinted = this.#hinted(options);
     const { ref, envelope } = draft;
     let isChecked = this.#driver.check === undefined;
     let checked: readonly string[] = [];
@@ -130,7 +133,7 @@ export class Writer {
               checked = await checkEntry(this.#driver, this.#lifecycle, entry);
               isChecked = true;
             },
-        send: () => this.#driver.put(entry, expected, signal),
+        send: () => this.#driver.put(passHints(hinted, entry), expected, signal),
         complete: async (written): Promise<ApplyResult> => {
           const revision = await this.#updater.put(entry, written, present);
           const operation = existedBefore(written, present) ? "replaced" : "created";
@@ -165,7 +168,10 @@ export class Writer {
 
   delete(ref: ResourceRef, options: DeleteOptions): Promise<void> {
     const { ifRevision, signal, wait = true, gracePeriodSeconds } = options;
-    const removal = { wait, ...(gracePeriodSeconds !== undefined && { gracePeriodSeconds }) };
+    const removal = passHints(this.#hinted(options), {
+      wait,
+      ...(gracePeriodSeconds !== undefined && { gracePeriodSeconds }),
+    });
     return this.#write(ref, signal, (present, { isDamaged, isLastTry }) => {
       if (present === undefined && !isDamaged) throw notFound();
       if (gracePeriodSeconds === undefined) this.#deletes.refuse(ref);
@@ -352,6 +358,12 @@ export class Writer {
     } catch (error) {
       throw driverFailure(this.#lifecycle, error, "none");
     }
+  }
+
+  /** Lets the driver tell the caller's condition from that of `#expected`. */
+  #hinted(options: WriteOptions): WriteOptions {
+    if (options.ifRevision === undefined || !this.#updater.canCatchUp) return options;
+    return withHints(options, { needsCondition: hintsOf(options).needsCondition ?? true });
   }
 
   /**
