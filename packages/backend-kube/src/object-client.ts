@@ -4,7 +4,9 @@
  */
 
 import { BackendError, ForeignObjectError, formatReference } from "@engenho/sdk";
-import type { Expected, ResourceRef, StoredEntry, Written } from "@engenho/sdk";
+import type { Expected, RemoveOptions, ResourceRef, StoredEntry, Written } from "@engenho/sdk";
+import { hintsOf } from "@engenho/sdk/internal";
+import type { ApiResponse } from "./api/api-client.ts";
 import { apiError, dataOf, isInvalidField, warningsOf } from "./api/api-error.ts";
 import { createNamespace } from "./api/namespaces.ts";
 import { collectionPath } from "./api/served-kinds.ts";
@@ -29,7 +31,7 @@ const maxAttempts = 16;
  * Server-side apply rejects unknown fields anyway. Validation would only parse the body again to
  * look for duplicate keys.
  */
-const applyQuery = `?fieldManager=${fieldManager}&force=true&fieldValidation=Ignore`;
+const applyQuery = `?fieldManager=${fieldManager}&fieldValidation=Ignore`;
 const applyHeaders = { "content-type": "application/apply-patch+yaml" };
 
 /** An object, and the envelope from which the store has last written it. */
@@ -108,20 +110,31 @@ export class ObjectClient {
     const metadata = new Map(mappingAt(manifest, "metadata"));
     // The owners may not have been written yet.
     metadata.delete("ownerReferences");
-    const bound = withBinding(manifest, this.#source.known(this.#ref)?.addedBinding);
-    const response = await this.#parts.client.send({
-      method: "PATCH",
-      path: `${this.#path(servedVersionOf(manifest, this.#source.kind))}${applyQuery}&dryRun=All`,
-      headers: applyHeaders,
-      body: applyBody(new Map(bound).set("metadata", metadata), entry, this.#parts, {}),
-    });
+    const response = await this.tryApply(entry, new Map(manifest).set("metadata", metadata));
     return isInvalidField(response) ? apiError(response.status, response.text, "none") : undefined;
+  }
+
+  /** Sends an apply as a dry run. */
+  tryApply(entry: StoredEntry, manifest: Mapping): Promise<ApiResponse> {
+    const bound = withBinding(manifest, this.#source.known(this.#ref)?.addedBinding);
+    return this.#parts.client.send({
+      method: "PATCH",
+      path: `${this.#applyPath(entry, manifest)}&dryRun=All`,
+      headers: applyHeaders,
+      body: applyBody(bound, entry, this.#parts, {}),
+    });
+  }
+
+  /** Sends a delete as a dry run. */
+  tryRemove(propagationPolicy: string | undefined): Promise<ApiResponse> {
+    const body = deleteBody(propagationPolicy, { dryRun: ["All"] });
+    return this.#parts.client.send({ method: "DELETE", path: this.#path(), body });
   }
 
   async apply(entry: StoredEntry, manifest: Mapping, expected: Expected): Promise<Written> {
     const { client, adopt, createNamespaces, prefix } = this.#parts;
-    const { kind, version: watchedBefore } = this.#source;
-    const path = this.#path(servedVersionOf(manifest, kind)) + applyQuery;
+    const { version: watchedBefore } = this.#source;
+    const path = this.#applyPath(entry, manifest);
     // A caller that expects a revision means the store's own object, so nothing is adopted then.
     const mayAdopt = adopt && (expected ?? "absent") === "absent";
     for (let attempt = 1; ; attempt++) {
@@ -141,21 +154,25 @@ export class ObjectClient {
       if (attempt >= maxAttempts) throw error;
       if (error.field === "namespace" && createNamespaces)
         await createNamespace(client, placeOf(this.#ref, prefix).namespace, this.#parts);
-      else if (response.status !== 409) throw error;
+      // A conflict about a field is with that field's manager, and does not pass.
+      else if (response.status !== 409 || error.field !== undefined) throw error;
     }
   }
 
-  /** @param wait Whether to wait for finalizers before reporting the delete as pending. */
-  async remove(expected: Expected, wait: boolean): Promise<Written> {
+  async remove(expected: Expected, options: RemoveOptions = { wait: true }): Promise<Written> {
     const { client, feed } = this.#parts;
+    const { wait, gracePeriodSeconds } = options;
     for (let attempt = 1; ; attempt++) {
-      const found = await this.#findTarget(expected, attempt, false);
+      // A grace period may shorten a deletion that has begun.
+      const found = await this.#findTarget(
+        expected,
+        attempt,
+        false,
+        gracePeriodSeconds !== undefined,
+      );
       if (found === undefined) return { position: feed.position, replaced: false };
-      const body = JSON.stringify({
-        apiVersion: "v1",
-        kind: "DeleteOptions",
-        // The default policy for a Job would leave its Pods behind.
-        propagationPolicy: "Background",
+      const body = deleteBody(hintsOf(options).propagationPolicy, {
+        gracePeriodSeconds,
         preconditions: preconditionsOf(found),
       });
       const { status, text } = await client.send({ method: "DELETE", path: this.#path(), body });
@@ -219,10 +236,11 @@ export class ObjectClient {
     expected: Expected,
     attempt: number,
     mayAdopt: boolean,
+    mayBeTerminating = false,
   ): Promise<KnownObject | undefined> {
     const mustRead = attempt > 1 || expected === undefined;
     const found = mustRead ? await this.read() : this.#source.known(this.#ref);
-    this.#checkTarget(found, mayAdopt);
+    this.#checkTarget(found, mayAdopt, mayBeTerminating);
     if (expected !== undefined && (found?.revision ?? "absent") !== expected) {
       const reason = "revision mismatch: the resource was modified; read it again and retry";
       throw new BackendError("conflict", reason);
@@ -230,9 +248,9 @@ export class ObjectClient {
     return found;
   }
 
-  #checkTarget(found: KnownObject | undefined, mayAdopt: boolean): void {
+  #checkTarget(found: KnownObject | undefined, mayAdopt: boolean, mayBeTerminating = false): void {
     if (found !== undefined && found.content === undefined && !mayAdopt) throw this.#foreignError();
-    if (found?.isTerminating !== true) return;
+    if (found?.isTerminating !== true || mayBeTerminating) return;
     const reason = "the object is being deleted; wait until its finalizers have finished";
     throw new BackendError("conflict", reason, { retryable: true });
   }
@@ -251,10 +269,21 @@ export class ObjectClient {
     return readObject(object, this.#source.kind, this.#parts);
   }
 
+  #applyPath(entry: StoredEntry, manifest: Mapping): string {
+    const { isForced = true } = hintsOf(entry);
+    const path = this.#path(servedVersionOf(manifest, this.#source.kind));
+    return `${path}${applyQuery}&force=${isForced}`;
+  }
+
   #path(version?: string): string {
     const { name, namespace } = placeOf(this.#ref, this.#parts.prefix);
     return `${collectionPath(this.#source.kind, namespace, version)}/${encodeURIComponent(name)}`;
   }
+}
+
+/** Without a policy, the server would leave a Job's Pods behind. */
+function deleteBody(propagationPolicy = "Background", others: object = {}): string {
+  return JSON.stringify({ apiVersion: "v1", kind: "DeleteOptions", propagationPolicy, ...others });
 }
 
 function preconditionsOf(found: KnownObject | undefined): Readonly<Record<string, string>> {

@@ -154,6 +154,19 @@ describe.skipIf(started === undefined)("on a real cluster", { timeout: 600_000 }
     expect(await deleting).toMatchObject({ status: 0 });
   });
 
+  test("delete gives a Pod its grace period", async () => {
+    const store = address("graceful");
+    const spec = "spec: { nodeName: none, containers: [{ name: a, image: a }] }";
+    // The finalizer keeps the Pod when the controllers notice that its node does not exist.
+    await apply(store, manifest("v1", "Pod", "name: slow, finalizers: [example.com/hold]", spec));
+    const deleting = attempt("delete", "pod", "slow", "--store", store);
+    await expect.poll(() => isAlive("pod slow"), eventually).toBe(false);
+    expect((await objectOf("pod slow")).metadata.deletionGracePeriodSeconds).toBe(30);
+    await others('patch pod slow --type=merge --patch={"metadata":{"finalizers":null}}');
+    await others("delete pod slow --force --ignore-not-found");
+    expect(await deleting).toMatchObject({ status: 0 });
+  });
+
   test("another user's definition, a very large definition and a user's EndpointSlice are accepted", async () => {
     const store = address("ordinary");
     await others("create -f -", definition("Certificate", "cert-manager.io"));

@@ -12,7 +12,7 @@ import {
 } from "../resources/delete-request.ts";
 import { dependentsOf, removeOwner } from "../resources/dependents.ts";
 import { hasContents } from "../resources/finalizers.ts";
-import { deleteManaged } from "../resources/managed-objects.ts";
+import { deleteDamaged, deleteManaged } from "../resources/managed-objects.ts";
 import { removeUnreadable } from "../resources/persist.ts";
 import { checkNoFinalizers, checkNoFinalizersIn } from "../resources/protobuf-finalizers.ts";
 import { readObject } from "../resources/read-object.ts";
@@ -133,6 +133,10 @@ export async function deleteByName(
   const metadata = { name: key.name, namespace: key.namespace };
   const identity = { apiVersion: apiVersionOf(kind), kind: kind.kind, metadata };
   if (!hasPreconditions(options) && (await damageOf(store, kind, key)) !== undefined) {
+    if (!store.simulates(kind, key.namespace)) {
+      const isGone = await deleteDamaged(store, kind, key, options);
+      return { isGone, object: identity };
+    }
     if (!options.isDryRun) await store.backend.delete(await store.referenceOf(kind, key));
     await (await store.cacheOf(kind)).catchUp();
     return { isGone: true, object: identity };
@@ -203,10 +207,9 @@ async function deleteFound(
   if (isBuiltIn(kind, "Namespace") && permanentNamespaces.has(found.name)) {
     throw forbidden(kind, found.name, "this namespace may not be deleted");
   }
-  if (isBuiltIn(kind, "Namespace") && found.management !== "objects")
-    await checkNoFinalizersIn(store, found.name);
-  if (options.isDryRun) return { isGone: true, object: shown };
   if (found.management === "objects") return deleteManaged(store, kind, found, options);
+  if (isBuiltIn(kind, "Namespace")) await checkNoFinalizersIn(store, found.name);
+  if (options.isDryRun) return { isGone: true, object: shown };
   if (options.propagationPolicy === "Orphan") {
     const uid = textAt(shown, "metadata", "uid") ?? "";
     for (const dependent of await dependentsOf(store, found.namespace, uid)) {

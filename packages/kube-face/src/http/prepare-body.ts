@@ -11,15 +11,9 @@ import {
 import { pruneCustom } from "../schema/custom-schema.ts";
 import { jsonFieldsOf, typeName } from "../schema/schema.ts";
 import { invalidValue } from "../validation/problems.ts";
-import {
-  isList,
-  isObject,
-  type Json,
-  type JsonObject,
-  mapValues,
-  plainText,
-} from "../values/json.ts";
+import { isList, isObject, type Json, type JsonObject, mapValues } from "../values/json.ts";
 import { objectAt, textAt } from "../values/read.ts";
+import { withEncodedStrings } from "../values/secret-data.ts";
 import { ApiError, badRequest, invalid, maxProblems } from "./api-error.ts";
 
 export interface PreparedBody {
@@ -96,15 +90,6 @@ function undeclaredField(kind: Kind, body: JsonObject, path: string): ApiError {
   const type = `${kind.group === "" ? "/" : ""}${apiVersionOf(kind)}, Kind=${kind.kind}`;
   const message = `failed to create typed patch object (${name}; ${type}): .${path}: field not declared in schema`;
   return new ApiError(500, "", message);
-}
-
-function withEncodedStrings(secret: JsonObject): JsonObject {
-  const { stringData, ...rest } = secret;
-  if (!isObject(stringData)) return secret;
-  const encoded = mapValues(stringData, (value) =>
-    Buffer.from(plainText(value)).toString("base64"),
-  );
-  return { ...rest, data: { ...objectAt(rest, "data"), ...encoded } };
 }
 
 function withoutNulls(value: Json): Json {

@@ -7,6 +7,7 @@ import { jsonPatch } from "../patches/json-patch.ts";
 import { mergePatch } from "../patches/merge-patch.ts";
 import { strategicMergePatch } from "../patches/strategic-merge-patch.ts";
 import { writeManaged } from "../resources/managed-objects.ts";
+import { commandManager } from "../resources/manifest-managers.ts";
 import { scaleAsConfiguration, scaleOf, withScale } from "../resources/scale.ts";
 import { writeObject } from "../resources/write-object.ts";
 import { commandManager, type WriteRequest } from "../resources/write-request.ts";
@@ -64,6 +65,7 @@ export async function handleWrite(
     verb,
     subresource,
     manager: managerOf(request),
+    isForced: isTrue(request.query, "force"),
     isDryRun: request.query.has("dryRun"),
     repairs: subresource === undefined && (verb === "apply" || isClientSideApply(verb, body)),
     sentUid: textAt(body, "metadata", "uid"),
@@ -162,10 +164,7 @@ function configuresWebhook(kind: Kind, object: JsonObject): boolean {
   );
 }
 
-/**
- * The change that the body describes, without any checks. An applied manifest replaces the previous
- * one.
- */
+/** The change that the body describes, without any checks. An apply gives its own manifest. */
 function uncheckedChange({ kind, subresource }: Target, request: ApiRequest, body: Json): Change {
   const change: Change =
     verbOf(request) === "patch"

@@ -9,7 +9,13 @@ import { isBuiltIn, type Kind } from "../kinds/kind.ts";
 import { type JsonObject, withMetadata } from "../values/json.ts";
 import { numberAt, textAt } from "../values/read.ts";
 import { timestamp } from "../values/timestamp.ts";
-import { checkPreconditions, type DeleteOptions, type DeleteResult } from "./delete-request.ts";
+import {
+  checkPreconditions,
+  type DeleteOptions,
+  type DeleteResult,
+  maxGraceSeconds,
+  requestedGracePeriod,
+} from "./delete-request.ts";
 import {
   finalizersOf,
   foregroundFinalizer,
@@ -25,9 +31,6 @@ import { readObject } from "./read-object.ts";
 import { shownObject } from "./shown-object.ts";
 import { stopObject } from "./stop-object.ts";
 import { attemptWrite } from "./write-object.ts";
-
-/** Longer grace periods are cut to this, which keeps the deadline a valid date. */
-const maxGraceSeconds = 10 * 365 * 86_400;
 
 /** @throws ApiError @throws BackendError */
 export async function deleteObject(
@@ -60,12 +63,6 @@ export async function deleteObject(
     }
     return { isGone: true, object: shown };
   });
-}
-
-/** As in Kubernetes, a negative period means one second. */
-function requestedGracePeriod({ gracePeriodSeconds: seconds }: DeleteOptions): number | undefined {
-  if (seconds === undefined) return undefined;
-  return seconds < 0 ? 1 : Math.min(seconds, maxGraceSeconds);
 }
 
 /**

@@ -21,6 +21,17 @@ export interface DeleteResult {
   readonly object: JsonObject | undefined;
 }
 
+/** Longer grace periods are cut to this, which keeps the deadline a valid date. */
+export const maxGraceSeconds: number = 10 * 365 * 86_400;
+
+/** As in Kubernetes, a negative period means one second. */
+export function requestedGracePeriod({
+  gracePeriodSeconds: seconds,
+}: DeleteOptions): number | undefined {
+  if (seconds === undefined) return undefined;
+  return seconds < 0 ? 1 : Math.min(seconds, maxGraceSeconds);
+}
+
 /** @throws ApiError If the object is not the one that the client meant. */
 export function checkPreconditions(
   kind: Kind,

@@ -2,7 +2,7 @@
 
 import { setTimeout as sleep } from "node:timers/promises";
 import { BackendError, type DeleteOptions, type WriteOptions } from "@engenho/sdk";
-import { capabilitiesFor } from "@engenho/sdk/internal";
+import { capabilitiesFor, type Hints, withHints } from "@engenho/sdk/internal";
 import { type CachedObject, cacheKey, notStored, type ObjectKey } from "../cache/cached-object.ts";
 import type { UnreadableEntry } from "../cache/unreadable-entries.ts";
 import { ApiError, refusedByStore } from "../http/api-error.ts";
@@ -101,11 +101,12 @@ function encode(manifest: JsonObject, maxBodyBytes: number): Uint8Array {
 export async function validateObject(
   store: ObjectStore,
   kind: Kind,
-  next: CachedObject,
+  next: Pick<CachedObject, "name" | "stored">,
+  hints: Hints = {},
 ): Promise<readonly string[]> {
   const body = encode(next.stored, store.maxBodyBytesOf(kind));
   try {
-    return (await store.backend.validate?.("json", body))?.warnings ?? [];
+    return (await store.backend.validate?.("json", body, withHints({}, hints)))?.warnings ?? [];
   } catch (error) {
     throw refusedByStore(kind, next.name, error);
   }
@@ -115,7 +116,7 @@ export async function validateObject(
  * Stores `next` and returns it as the cache has it afterwards, with the backend's warnings.
  *
  * @param ifRevision Ignored if the backend cannot check it.
- * @param signal Keeps the write from being sent once it is aborted.
+ * @param others Their `signal` keeps the write from being sent once it is aborted.
  * @throws ApiError @throws BackendError
  */
 export async function putObject(
@@ -123,7 +124,7 @@ export async function putObject(
   kind: Kind,
   next: CachedObject,
   ifRevision: WriteOptions["ifRevision"],
-  signal?: AbortSignal,
+  others: WriteOptions = {},
 ): Promise<{ readonly written: CachedObject; readonly warnings: readonly string[] }> {
   const cache = await store.cacheOf(kind);
   const canCheck = store
@@ -132,7 +133,7 @@ export async function putObject(
   const options = canCheck && ifRevision !== undefined ? { ifRevision } : {};
   const body = encode(next.stored, store.maxBodyBytesOf(kind));
   const { revision, warnings = [] } = await store.backend
-    .apply("json", body, { ...options, ...(signal && { signal }) })
+    .apply("json", body, { ...options, ...others })
     .catch((error: unknown) => {
       throw refusedByStore(kind, next.name, error);
     });

@@ -11,6 +11,7 @@ import { apiVersionOf, type Kind } from "../kinds/kind.ts";
 import { toServedVersion } from "../kinds/versions.ts";
 import { isObject, type JsonObject, mapValues, omit, withMetadata } from "../values/json.ts";
 import { at, objectAt, textAt } from "../values/read.ts";
+import { managersKey } from "./manifest-managers.ts";
 
 /**
  * Cached objects are immutable, so each is rendered once for the API version that last requested
@@ -71,13 +72,14 @@ function simulatedView(kind: Kind, cached: CachedObject): JsonObject {
 }
 
 /**
- * The labels and annotations in which a backend keeps its own records. They are not part of the
- * user's object.
+ * The labels and annotations in which a backend and this server keep records. They are not part of
+ * the user's object.
  */
 const bookkeepingKeys = new Set([
   "engenho.dev/store",
   "engenho.dev/applied",
   "engenho.dev/revision",
+  managersKey,
 ]);
 
 function withoutBookkeeping(object: JsonObject, field: string): JsonObject | undefined {

@@ -19,6 +19,8 @@ export interface WriteRequest extends ObjectKey {
   readonly verb: "create" | "update" | "patch" | "apply" | "internal";
   /** The client's field manager. */
   readonly manager?: string;
+  /** Whether an apply takes over the fields of other managers. */
+  readonly isForced?: boolean;
   readonly subresource?: string | undefined;
   /** Validates and responds, but stores nothing. */
   readonly isDryRun?: boolean;

@@ -3,7 +3,6 @@
  * report that only in an Event.
  */
 
-import { notStored } from "../cache/cached-object.ts";
 import { ApiError } from "../http/api-error.ts";
 import { builtInKind } from "../kinds/built-in-kinds.ts";
 import { isBuiltIn, type Kind } from "../kinds/kind.ts";
@@ -55,12 +54,8 @@ async function templateWarnings(
   const metadata = { ...objectAt(template, "metadata"), name: podName, namespace };
   try {
     return await validateObject(store, podKind, {
-      ref: { kind: podKind.kind, name: podName },
-      revision: notStored,
       stored: { apiVersion: "v1", kind: podKind.kind, metadata, spec: template["spec"] },
-      namespace,
       name: podName,
-      resourceVersion: undefined,
     });
   } catch (error) {
     // The workload is already stored, so a backend that cannot answer must not fail the request.

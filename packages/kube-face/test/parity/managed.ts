@@ -6,19 +6,14 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { createKubeBackend } from "@engenho/backend-kube";
 import type { StoreBackend } from "@engenho/sdk";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { createKubeFace, type KubeFace } from "../../src/index.ts";
 import { at, listAt, objectAt, textAt } from "../../src/values/read.ts";
-import {
-  configMap,
-  configMaps,
-  definition,
-  definitions,
-  manifest,
-  mergePatch,
-  watch,
-} from "../support.ts";
+import { configMaps, definition, definitions, manifest, mergePatch, watch } from "../support.ts";
 import { Client, deployment, deployments, services, uniqueName } from "./client.ts";
+import { managedOptionTests } from "./managed-options.ts";
+
+const managers = { "engenho.dev/managers": expect.any(String) };
 
 /** @param cluster Another user of the cluster. */
 export function managedTests(kubeconfig: string, cluster: Client): void {
@@ -59,7 +54,7 @@ export function managedTests(kubeconfig: string, cluster: Client): void {
     const { body } = await store.get({ kind: "Deployment", name, namespace: "default" }, "json");
     expect(JSON.parse(new TextDecoder().decode(body))).toEqual({
       ...deployment(name),
-      metadata: { name, namespace: "default" },
+      metadata: { name, namespace: "default", annotations: managers },
     });
   });
 
@@ -71,7 +66,7 @@ export function managedTests(kubeconfig: string, cluster: Client): void {
     const { body } = await store.get({ kind: "Deployment", name, namespace: "default" }, "json");
     expect(JSON.parse(new TextDecoder().decode(body))).toEqual({
       ...deployment(name, { minReadySeconds: 5, replicas: 4 }),
-      metadata: { name, namespace: "default" },
+      metadata: { name, namespace: "default", annotations: managers },
     });
   });
 
@@ -102,16 +97,6 @@ export function managedTests(kubeconfig: string, cluster: Client): void {
     await cluster.patch(path, { metadata: { finalizers: null } });
     const status = async (): Promise<number> => (await client.send("GET", path)).status;
     await expect.poll(status, { timeout: 60_000 }).toBe(404);
-  });
-
-  test("an orphaning delete is refused, because the cluster would cascade", async () => {
-    const name = uniqueName("owner");
-    await client.ok("POST", configMaps, configMap(name));
-    const reply = await client.send("DELETE", `${configMaps}/${name}`, {
-      propagationPolicy: "Orphan",
-    });
-    expect(reply.status).toBe(400);
-    expect((await cluster.send("GET", `${configMaps}/${name}`)).status).toBe(200);
   });
 
   test("a kind that another user defined is served", async () => {
@@ -152,6 +137,10 @@ export function managedTests(kubeconfig: string, cluster: Client): void {
     const large = definition("Large", schema);
     expect(JSON.stringify(large, null, 2).length).toBeGreaterThan(1024 * 1024);
     expect((await client.apply(`${definitions}/larges.example.com`, "a", large)).status).toBe(201);
+  });
+
+  describe("request options", () => {
+    managedOptionTests(() => ({ store, face, client }), cluster);
   });
 }
 

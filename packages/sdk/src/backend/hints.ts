@@ -18,6 +18,19 @@ export interface Hints {
    * Default: true for an `ifRevision` on a shared store.
    */
   readonly needsCondition?: boolean;
+  /** For an apply: whether it takes over fields that other clients have set. Default: true. */
+  readonly isForced?: boolean;
+  /** For a delete: what happens to dependents, in Kubernetes' words. Default: `Background`. */
+  readonly propagationPolicy?: string | undefined;
+  /** For `validate`: has the system judge this write, without carrying it out. */
+  readonly dryRun?: DryRun;
+}
+
+/** A driver that answers a dry run also follows the other hints of that write. */
+export interface DryRun {
+  readonly verb: "apply" | "delete";
+  /** Called if the system would accept the write, with the object that it would then have. */
+  readonly onAccepted: (object: object | undefined) => void;
 }
 
 /** Returns a copy that carries these hints in addition to its own. */

@@ -152,18 +152,18 @@ export class Writer {
    * Runs `Driver.check` in the resource's queue, so that it never overlaps a write of the same
    * resource.
    */
-  validate(draft: Draft, { signal }: ReadOptions): Promise<ValidationResult> {
+  validate(draft: Draft, options: ReadOptions): Promise<ValidationResult> {
     const ticket = new WriteTicket();
     const check = async (): Promise<ValidationResult> => {
       ticket.throwIfAbandoned();
       this.#lifecycle.checkAvailable();
       const ref = { ...draft.ref };
       if (this.#driver.check === undefined) return { ref };
-      const entry = entryOf(draft, this.#mintRevision(draft.envelope));
+      const entry = passHints(options, entryOf(draft, this.#mintRevision(draft.envelope)));
       return { ref, ...warningsOf(await checkEntry(this.#driver, this.#lifecycle, entry)) };
     };
     const result = this.#queue.run(referenceKey(draft.ref), () => this.#queue.limited(check));
-    return awaitWrite(result, ticket, signal, this.#closeDeadline);
+    return awaitWrite(result, ticket, options.signal, this.#closeDeadline);
   }
 
   delete(ref: ResourceRef, options: DeleteOptions): Promise<void> {
