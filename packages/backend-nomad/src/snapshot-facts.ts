@@ -14,11 +14,16 @@ interface ListedJob extends Job {
   } | null;
 }
 
-/** Implements `Driver.snapshotFacts`. */
+/**
+ * Implements `Driver.snapshotFacts`.
+ *
+ * @param isMissed Whether the handle has not seen a job, as after its token has gained a right.
+ */
 export async function snapshotFacts(
   entries: readonly StoredEntry[],
   client: ApiClient,
   store: StoreScope,
+  isMissed: (job: Job) => boolean,
   signal: AbortSignal,
 ): Promise<SnapshotFacts> {
   const { jobs } = await listJobs(client, store, { signal });
@@ -29,7 +34,7 @@ export async function snapshotFacts(
   const finished = entries
     .map(({ ref }) => ref)
     .filter((ref) => !unfinished.has(referenceKey(ref)));
-  const namespaces = await readableNamespaces(jobs, client, store, signal);
+  const namespaces = await readableNamespaces(jobs, client, store, isMissed, signal);
   return { ...(namespaces && { scope: [{ namespaces }] }), finished };
 }
 
@@ -47,6 +52,7 @@ async function readableNamespaces(
   jobs: readonly Job[],
   client: ApiClient,
   { only, prefix }: StoreScope,
+  isMissed: (job: Job) => boolean,
   signal: AbortSignal,
 ): Promise<string[] | undefined> {
   if (only !== undefined) return [only];
@@ -58,6 +64,7 @@ async function readableNamespaces(
     if (response.status === 200) readable.add(namespace);
     else if (response.status !== 403) throw apiError(response, "none");
   }
+  for (const job of jobs.filter(isMissed)) readable.delete(namespaceOf(job));
   return [...readable].map((namespace) => namespace.slice(prefix.length)).sort();
 }
 
