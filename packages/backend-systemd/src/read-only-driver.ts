@@ -13,8 +13,8 @@ export function refusingWrites(driver: Driver): Driver {
   };
   const checkEntry = driver.check?.bind(driver);
   // The dry run of a restore needs its checks. Any other check is the first step of an apply.
-  const check: Driver["check"] = (entry, restored, warn) =>
-    restored === undefined ? refuse() : checkEntry?.(entry, restored, warn);
+  const check: Driver["check"] = (entry, restored, warn, facts) =>
+    restored === undefined ? refuse() : checkEntry?.(entry, restored, warn, facts);
   // `confirm` starts a unit that is not running.
   return Object.assign(driver, { check, put: refuse, confirm: refuse, remove: refuse });
 }

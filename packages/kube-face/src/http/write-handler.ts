@@ -7,7 +7,6 @@ import { jsonPatch } from "../patches/json-patch.ts";
 import { mergePatch } from "../patches/merge-patch.ts";
 import { strategicMergePatch } from "../patches/strategic-merge-patch.ts";
 import { writeManaged } from "../resources/managed-objects.ts";
-import { commandManager } from "../resources/manifest-managers.ts";
 import { scaleAsConfiguration, scaleOf, withScale } from "../resources/scale.ts";
 import { writeObject } from "../resources/write-object.ts";
 import { commandManager, type WriteRequest } from "../resources/write-request.ts";

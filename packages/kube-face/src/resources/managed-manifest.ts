@@ -27,17 +27,11 @@ import {
 } from "../values/json.ts";
 import { at, objectAt, textAt } from "../values/read.ts";
 import { withEncodedStrings } from "../values/secret-data.ts";
-import {
-  commandManager,
-  managersOf,
-  withManagers,
-  withOnlyManager,
-  withoutManagers,
-} from "./manifest-managers.ts";
+import { managersOf, withManagers, withOnlyManager, withoutManagers } from "./manifest-managers.ts";
 import { shownObject } from "./shown-object.ts";
 import { serverMetadataFields } from "./stored-object.ts";
 import { stripDefaults } from "./strip-defaults.ts";
-import type { WriteRequest } from "./write-request.ts";
+import { commandManager, type WriteRequest } from "./write-request.ts";
 
 /** What these set, such as a Deployment's revision, they set again after a replace. */
 const controlPlane: ReadonlySet<string> = new Set(["k3s", "kube-controller-manager"]);

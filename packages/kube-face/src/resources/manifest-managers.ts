@@ -25,15 +25,13 @@ import {
 } from "../values/json.ts";
 import { checkValue } from "../values/limits.ts";
 import { objectAt, textAt } from "../values/read.ts";
+import { commandManager } from "./write-request.ts";
 
 /**
  * Holds `managedFields` as JSON. A single manager owns every field, so it lists none. Without the
  * annotation, that manager is `engenho`.
  */
 export const managersKey = "engenho.dev/managers";
-
-/** The field manager of `engenho apply`, and of the store in its cluster. */
-export const commandManager = "engenho";
 
 /** The managers of a stored manifest, each with its fields. */
 export function managersOf(writer: Writer, manifest: JsonObject): readonly Entry[] {

@@ -7,7 +7,7 @@ import { invalidValue } from "../validation/problems.ts";
 import { type JsonObject, plainText } from "../values/json.ts";
 import { objectAt, textAt } from "../values/read.ts";
 
-/** The field manager of `engenho apply`. */
+/** The field manager of `engenho apply`, and of the store in its cluster. */
 export const commandManager = "engenho";
 
 export interface WriteRequest extends ObjectKey {
