@@ -3,7 +3,7 @@
 import type { CachedObject } from "../cache/cached-object.ts";
 import { badRequest } from "../http/api-error.ts";
 import { apiVersionOf, isBuiltIn, type Kind } from "../kinds/kind.ts";
-import { intersection, pathsOf, union } from "../ownership/field-set.ts";
+import { intersection, isEmptySet, pathsOf, union } from "../ownership/field-set.ts";
 import {
   compareFor,
   encodeEntries,
@@ -18,7 +18,6 @@ import { serverSideApply } from "../ownership/server-side-apply.ts";
 import {
   isList,
   isObject,
-  isSame,
   type Json,
   type JsonObject,
   mapValues,
@@ -105,7 +104,7 @@ function applied(
  * directly has no record of its author, but a Helm release or the same content shows it.
  */
 function isSameAuthor(
-  { manager }: Entry,
+  { manager, fields }: Entry,
   applier: Writer,
   stored: JsonObject,
   configuration: JsonObject,
@@ -116,7 +115,10 @@ function isSameAuthor(
   const isSameRelease =
     releaseOf(stored) !== undefined && releaseOf(stored) === releaseOf(configuration);
   if (manager === applier.manager) return isSameRelease;
-  return manager === commandManager && (isSameRelease || isSame(stored, configuration));
+  if (manager !== commandManager) return false;
+  // Other managers may have added fields since, as `kubectl rollout restart` does.
+  const { changed, removed } = compareFor(applier, stored, configuration);
+  return isSameRelease || (isEmptySet(changed) && isEmptySet(intersection(removed, fields)));
 }
 
 /** Pruning leaves a null where it empties an object or a list, which the system may refuse. */

@@ -13,6 +13,7 @@ import { damageOf } from "./damage.ts";
 import { type DeleteOptions, type DeleteResult, requestedGracePeriod } from "./delete-request.ts";
 import { gracePeriodOf, isBeingDeleted } from "./finalizers.ts";
 import { isWholeApply, manifestOf } from "./managed-manifest.ts";
+import { withoutManagers } from "./manifest-managers.ts";
 import type { ObjectStore } from "./object-store.ts";
 import { inTurn, putObject, validateObject } from "./persist.ts";
 import { readObject } from "./read-object.ts";
@@ -89,7 +90,10 @@ async function tryWrite(store: ObjectStore, request: WriteRequest): Promise<Writ
     management: "objects",
   };
   const isUnchanged = verb !== "apply" && isSame(desired, shown);
-  if (!isNew && (isUnchanged || isSame(next.stored, current.stored))) {
+  // A new record of managers alone would raise a Deployment's generation, and so show in a diff.
+  const compared = (manifest: JsonObject): JsonObject =>
+    request.isDryRun === true ? withoutManagers(manifest) : manifest;
+  if (!isNew && (isUnchanged || isSame(compared(next.stored), compared(current.stored)))) {
     return { isNew, object: shownObject(kind, current), warnings: [] };
   }
   const hints = { isForced: !isWholeApply(request) || request.isForced === true || isRepair };

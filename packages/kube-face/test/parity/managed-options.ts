@@ -211,6 +211,29 @@ export function managedOptionTests(served: () => Served, cluster: Client): void 
     expect(await dataAt(`${configMaps}/${name}`)).toEqual({ a: "2" });
   });
 
+  test.for(["", "--server-side"])(
+    "kubectl apply %s goes on with a manifest without managers",
+    async (flag) => {
+      const { store, face } = served();
+      const run = await openShell(face, realKubectl);
+      const name = uniqueName("earlier");
+      const write = (image: string) =>
+        run(`kubectl create deployment ${name} --image=${image} --dry-run=client -o yaml >m.yaml`);
+      await write("web:1");
+      await run(`kubectl apply ${flag} -f m.yaml`);
+      const { body } = await store.get({ kind: "Deployment", name }, "json");
+      const earlier = JSON.parse(new TextDecoder().decode(body));
+      delete earlier.metadata.annotations["engenho.dev/managers"];
+      if (flag !== "") delete earlier.metadata.annotations;
+      await store.apply("json", manifest(earlier));
+      await run(`kubectl diff ${flag} -f m.yaml`);
+      await run(`kubectl rollout restart deployment ${name} && kubectl apply ${flag} -f m.yaml`);
+      await write("web:2");
+      await run(`kubectl apply ${flag} -f m.yaml`);
+      expect(JSON.stringify(await cluster.ok("GET", `${deployments}/${name}`))).toContain("web:2");
+    },
+  );
+
   test("Helm upgrades a release, also one whose manifests have no managers", async () => {
     const { store, face } = served();
     const run = await openShell(face, realKubectl, realHelm);
