@@ -40,10 +40,9 @@ export async function writeObject(
   const owners = await liveOwners(manifest, entry.ref, discovery, parts);
   const apply = async (fields: Mapping, references: typeof owners): Promise<Written> => {
     const sent = await withLiveClaim(withOwners(fields, references), entry, object, parts);
-    const unfreed = await freeReleasedVolume(entry, parts);
+    await freeReleasedVolume(entry, parts);
     const bound = withBinding(sent, rebindingOf(entry)?.binding);
-    const written = await object.apply(entry, bound, expected);
-    return { ...written, warnings: [...unfreed, ...(written.warnings ?? [])] };
+    return object.apply(entry, bound, expected);
   };
   const last =
     owners !== undefined || mustKeepEdits ? await object.lastWrite(entry, manifest) : undefined;

@@ -59,7 +59,11 @@ export async function checkRestored(
   // The server would judge these by what the restore is about to change.
   if (isService && (await checkAllocations(restored, parts)) === "after another") return [];
   if (changesDefinition(restored, sources)) return [];
-  const warnings = await checkReclaimPolicy(restored, object, sources, parts);
+  const isWaiting = source.known(entry.ref)?.awaitsVolume === true;
+  const warnings = [
+    ...(await checkReclaimPolicy(restored, object, sources, parts)),
+    ...((isWaiting && (await planRebinding(restored, parts))) || []),
+  ];
   const refusal = await object.dryRun(entry, manifest);
   if (refusal === undefined) return warnings;
   if (!exists) throw refusal;

@@ -45,6 +45,15 @@ describe.skipIf(started === undefined)("on a real cluster", { timeout: 600_000 }
     await others(`wait --for condition=Complete job ${name} --timeout 2m`);
   }
 
+  async function makeGuestAdmin(): Promise<void> {
+    if (await isAlive("rolebinding guest -n team")) return;
+    if (!(await isAlive("namespace team"))) await others("create namespace team");
+    await others("create rolebinding guest --clusterrole=admin --user=guest -n team");
+    await expect
+      .poll(() => others("auth can-i list secrets --as guest -n team"), eventually)
+      .toBe("yes\n");
+  }
+
   async function volumeOf(what: string): Promise<string> {
     await others(`wait --for jsonpath={.status.phase}=Bound pvc ${what} --timeout 2m`);
     return (await objectOf(`pvc ${what}`)).spec.volumeName;
@@ -59,10 +68,7 @@ describe.skipIf(started === undefined)("on a real cluster", { timeout: 600_000 }
       namespace("team") + namespace("other") + definition("Widget", "example.com"),
     );
     await apply(store, inTeam("mine") + configMap("name: theirs, namespace: other") + widget);
-    await others("create rolebinding guest --clusterrole=admin --user=guest -n team");
-    await expect
-      .poll(() => others("auth can-i list secrets --as guest -n team"), eventually)
-      .toBe("yes\n");
+    await makeGuestAdmin();
     const [file, directory, whole] = [await newPath(), await newPath(), await newPath()];
     await engenho("snapshot", store, whole);
     await engenho("snapshot", confined, file);
@@ -83,6 +89,22 @@ describe.skipIf(started === undefined)("on a real cluster", { timeout: 600_000 }
     await apply(store, configMap("name: later, namespace: other"));
     await engenho("restore", store, whole, "--replace");
     expect(await isAlive("configmap later -n other")).toBe(false);
+  });
+
+  test("an administrator's restore frees the volume that a confined user's could not", async () => {
+    const [store, confined] = [address("waiting"), address("waiting", "dev")];
+    await makeGuestAdmin();
+    await others("create -f -", volume("own", "d", "1Gi"));
+    await apply(confined, claim("name: data", "d"));
+    expect(await volumeOf("data -n team")).toBe("own");
+    const file = await newPath();
+    await engenho("snapshot", confined, file);
+    await others("delete pvc data -n team");
+    await others("create -f -", volume("spare", "d", "1Gi"));
+    for (const flags of [[], ["--replace"]])
+      expect(await engenho("restore", confined, file, ...flags)).toContain("have an administrator");
+    expect(await engenho("restore", store, file, "--replace")).not.toContain("warning");
+    expect(await volumeOf("data -n team")).toBe("own");
   });
 
   test("finished Jobs and Pods do not run again, unless the user asks for it", async () => {
