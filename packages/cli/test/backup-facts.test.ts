@@ -67,7 +67,7 @@ async function expectConfined(command: "restore" | "copy", source: string): Prom
   const args = command === "copy" ? [source, target] : [target, source];
   const { status, stderr } = await engenho(command, ...args, "--replace");
   expect(status, stderr).toBe(0);
-  expect(stderr).toContain("kept ConfigMap b/theirs: the source could not see it");
+  expect(stderr).toContain("kept ConfigMap b/theirs: it is outside the source's scope");
   expect(stderr).toContain("deleted ConfigMap a/old");
   expect(await names("cm", target)).toBe("configmap/mine\nconfigmap/theirs");
   expect(await factsOf(target), "a whole store stays whole").toEqual({});
@@ -126,7 +126,7 @@ export const plugin = { version: 1, parse: (key) => ({ key, open: async () => st
 
     await engenho("copy", await storeWith(inB("theirs")), "plain:a", "--replace", backend);
     const { stderr } = await engenho("restore", "plain:a", backup, "--replace", backend);
-    expect(stderr).toMatch(/^kept ConfigMap b\/theirs.*\n2 resources in/);
+    expect(stderr).toMatch(/^kept ConfigMap b\/theirs.*\n.*--whole\n2 resources in/);
   });
 
   test("reaches a program through a sealed file, and through the command's file", async () => {
@@ -211,13 +211,37 @@ test("--replace names a screenful of what it deletes", async () => {
 });
 
 describe("finished work in a directory", () => {
-  test("stays finished after a new label, but not after a new image", async () => {
+  test("stays finished after a new label or limit, but not after a new image", async () => {
     const directory = await restored(await backupWith(job("one"), { finished: [seed] }));
-    await filled(directory, job("one", "team: a"));
+    await filled(directory, job("one", "team: a").replace("spec: { ", "spec: { backoffLimit: 1, "));
     expect(await factsOf(directory)).toEqual({ finished: [seed] });
     await engenho("delete", "job", "seed", "-n", "a", "-s", directory);
     await filled(directory, job("two"));
     expect(await factsOf(directory)).toEqual({ finished: [] });
+  });
+
+  test("stays finished after a comment in HCL, but not after a new command", async () => {
+    const directory = await newPath();
+    const apply = async (command: string, comment = "") => {
+      const text = `${comment}\njob "seed" {\n  namespace = "a" ${comment}\n  run = "${command}"\n}\n`;
+      await engenho("apply", "-f", await fileWith("job.hcl", text), "-s", directory);
+    };
+    await apply("a # b");
+    const pieces = encodeSnapshotFile(await bytesOf(directory), { finished: [seed] });
+    await restored(await fileWith("backup", Buffer.concat(pieces)), directory);
+    await apply("a # b", "# note");
+    expect(await factsOf(directory)).toEqual({ finished: [seed] });
+    await apply("a # c");
+    expect(await factsOf(directory)).toEqual({ finished: [] });
+  });
+
+  test("counts as new work after --run-finished", async () => {
+    const [directory, backup] = [
+      await newPath(),
+      await backupWith(job("one"), { finished: [seed] }),
+    ];
+    await engenho("restore", directory, backup, "--run-finished");
+    expect(await factsOf(directory)).toEqual({});
   });
 
   test("is not moved to another part, which would forget that", async () => {

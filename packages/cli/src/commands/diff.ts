@@ -45,7 +45,7 @@ export const diff: Command = {
     const findings = [first, second].flatMap((side) => {
       const count = byBlindSide.get(side)?.length;
       if (count === undefined) return [];
-      const reason = `${side.address} shows only ${describeScope(side.facts.scope ?? [])}`;
+      const reason = `${side.address} covers only ${describeScope(side.facts.scope ?? [])}`;
       return visible(`${counted(count, "resource")} not compared, because ${reason}`);
     });
     if (found.length > 0)

@@ -2,7 +2,6 @@
 
 import { withoutRecord } from "@engenho/faces/internal";
 import { BackendError, decodeSnapshot } from "@engenho/sdk";
-import { skippedKindsOf } from "@engenho/sdk/internal";
 import { Findings, type Terminal } from "../command.ts";
 import { openReader } from "../stores/open-reader.ts";
 import { warnOfDrift } from "../stores/open-store.ts";
@@ -37,10 +36,10 @@ export async function readSource(address: string, terminal: Terminal): Promise<B
   if (withoutRecord(entries).length === 0)
     throw new BackendError("not_found", `${address} has no resources: check the address`);
   if (facts.scope !== undefined && terminal.isQuiet !== true) {
-    terminal.log(visible(`${address} shows only ${describeScope(facts.scope)}`));
-    const skipped = skippedKindsOf(facts.scope).join(", ");
+    terminal.log(visible(`${address} covers only ${describeScope(facts.scope)}`));
+    const skipped = diagnosticLines(diagnostics, "skippedKinds").join(", ");
     if (skipped !== "")
-      terminal.log(visible(`skipped the kinds that could not be listed: ${skipped}`));
+      terminal.log(visible(`skipped the kinds that the user may not list: ${skipped}`));
   }
   const problemCount = diagnosticLines(diagnostics, "backupProblems").length;
   return { bytes, entries, facts, problemCount };

@@ -65,6 +65,7 @@ export async function runRestore(
     (ref) => ref.kind !== mixRecordKind && !keptKeys.has(referenceKey(ref)),
   );
   logScreenful(terminal, "kept", unseen);
+  if (unseen.length > 0) terminal.log("if the source is meant to be the whole store, add --whole");
   logScreenful(terminal, "deleted", deleted.map(formatReference));
   logScreenful(terminal, "skipped", skipped);
   if (skipped.length > 0) terminal.log(runFinishedHint);

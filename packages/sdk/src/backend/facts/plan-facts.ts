@@ -14,7 +14,7 @@ import { isInScope, joinScopes } from "../../reference/scope.ts";
 import { isWork, showsFinished } from "./work.ts";
 
 /** The reason that `onKept` gets for a resource outside the scope. */
-export const unseenReason = "the source could not see it";
+export const unseenReason = "it is outside the source's scope";
 
 /** Returns a test for the entries whose work is over, by the facts or by their own status. */
 export function finishedIn({ finished = [] }: SnapshotFacts): (entry: SnapshotEntry) => boolean {

@@ -2,12 +2,16 @@
 
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
+import { HclText } from "../../adapters/hcl-text.ts";
 import { type ManifestValue, readJson, readYaml, writeJson } from "../../adapters/index.ts";
 import { decodeEnvelope, type SnapshotEntry } from "../../codec/index.ts";
 import { BackendError, type ResourceRef } from "../../contract/index.ts";
 import { compareText } from "../../reference/index.ts";
 
 type Fields = Readonly<Record<string, unknown>>;
+
+/** A string, a word, or any other character. */
+const hclToken = /"[^"\n]*"?|[^\s"#]+|[^]/y;
 
 /** Whether resources of this kind can run to an end. */
 export function isWork({ kind }: Pick<ResourceRef, "kind">): boolean {
@@ -39,11 +43,29 @@ export function showsFinished({ ref, envelope }: SnapshotEntry): boolean {
   return manifest !== undefined && hasFinished(ref.kind, plain(manifest) as Fields);
 }
 
-/** Changes when the work is edited, but not with its metadata, its layout or a YAML comment. */
+/** Changes with what a Job or Pod runs, but not with its metadata, its layout or a comment. */
 export function digestOfWork(envelope: Uint8Array): string {
-  const spec = manifestIn(envelope)?.get("spec");
-  const work = spec === undefined ? decodeEnvelope(envelope).payload : writeJson(sorted(spec));
-  return bytesToHex(sha256(work).subarray(0, 16));
+  const manifest = manifestIn(envelope);
+  const spec = manifest?.get("spec");
+  const template = spec instanceof Map ? spec.get("template") : undefined;
+  const work = template ?? spec ?? manifest;
+  const bytes = work === undefined ? withoutComments(envelope) : writeJson(sorted(work));
+  return bytesToHex(sha256(bytes).subarray(0, 16));
+}
+
+/** The words and strings of an HCL payload. Any other payload is returned as it is. */
+function withoutComments(envelope: Uint8Array): Uint8Array {
+  const { format, payload } = decodeEnvelope(envelope);
+  if (format !== "hcl") return payload;
+  try {
+    const text = new HclText(payload);
+    const tokens: string[] = [];
+    for (text.skipLines(); !text.isAtEnd; text.skipLines()) tokens.push(text.match(hclToken));
+    return new TextEncoder().encode(tokens.join(" "));
+  } catch (error) {
+    if (BackendError.is(error)) return payload;
+    throw error;
+  }
 }
 
 function manifestIn(envelope: Uint8Array): ReadonlyMap<string, ManifestValue> | undefined {

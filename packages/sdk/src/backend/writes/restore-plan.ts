@@ -77,7 +77,7 @@ export async function planRestore(
 async function withRecord(
   entries: readonly Entry[],
   held: readonly SnapshotEntry[],
-  { facts = {}, onWarning }: RestoreOptions,
+  { facts = {}, runFinished, onWarning }: RestoreOptions,
   parts: PlanParts,
 ): Promise<readonly Entry[]> {
   const adding = async (some: SnapshotFacts): Promise<readonly Entry[]> => {
@@ -88,7 +88,7 @@ async function withRecord(
     return others.toSpliced(next === -1 ? others.length : next, 0, await accepted(record, parts));
   };
   try {
-    return await adding(facts);
+    return await adding(runFinished === true ? { ...facts, finished: [] } : facts);
   } catch (error) {
     if (!isRefusal(error)) throw error;
     // Without the other facts, the store is only as good as a source that never had them.
