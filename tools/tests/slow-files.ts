@@ -191,6 +191,7 @@ const namesByFolder: Readonly<Record<string, readonly string[]>> = {
     "mix/copies",
     "mix/failovers",
     "mix/fence",
+    "mix/guarded-originals",
     "mix/model",
     "mix/moves",
     "mix/owner",

@@ -140,10 +140,8 @@ function describe(parts: Parts, decision: Decision, problem: Problem): string | 
       return describeMissing(parts, problem.match);
     case "old":
       return describeOld(decision, problem.match);
-    case "copy": {
-      const state = problem.match.original === "locked" ? "is in use" : "has other content";
-      return `${problem.match.store?.address} is a copy of the part ${originalOf(problem.match)}, which ${state}: use the original, or stop its writers and copy it again`;
-    }
+    case "copy":
+      return describeCopy(problem.match);
     case "taken":
       return `${problem.member.store.address} is a part of another mix: use a store of its own for each mix`;
     case "twin": {
@@ -172,6 +170,14 @@ function describe(parts: Parts, decision: Decision, problem: Problem): string | 
       break;
   }
   return undefined;
+}
+
+function describeCopy(match: Match): string {
+  const problem = `${match.store?.address} is a copy of the part ${originalOf(match)}`;
+  if (match.original === "denied")
+    return `${problem}, which cannot be compared without its login: use the original, or check with engenho diff that the copy is current`;
+  const state = match.original === "locked" ? "is in use" : "has other content";
+  return `${problem}, which ${state}: use the original, or stop its writers and copy it again`;
 }
 
 export function describeGoingBack(address: string): string {
