@@ -16,6 +16,7 @@ const titles: Readonly<Record<Problem["code"], string>> = {
   missing: "a part is missing",
   old: "a part is an old copy",
   copy: "a copy stands in for a part",
+  foreign: "a copy would replace a part of another file",
   taken: "a store belongs to another mix",
   twin: "the file names one part twice",
   former: "a store is no longer a part",
@@ -114,6 +115,8 @@ export function lossOf(problem: Problem, { sparesOriginals }: Decision): string 
       const original = match.original ? ` and makes ${originalOf(match)} an old copy${scope}` : "";
       return `gives up every change since the copy ${match.store?.address} was made${original}`;
     }
+    case "foreign":
+      return `makes ${originalOf(problem.match)} an old copy, and so stops every server that uses it`;
     case "taken":
     case "shared":
       return `takes ${problem.member.store.address} away from the other mix`;
@@ -142,6 +145,8 @@ function describe(parts: Parts, decision: Decision, problem: Problem): string | 
       return describeOld(decision, problem.match);
     case "copy":
       return describeCopy(problem.match);
+    case "foreign":
+      return `${problem.match.store?.address} would replace the part ${originalOf(problem.match)}, which another cluster file may be using: for a rehearsal, give every part a new address; to replace the part, edit the file that made the mix's last change`;
     case "taken":
       return `${problem.member.store.address} is a part of another mix: use a store of its own for each mix`;
     case "twin": {

@@ -68,3 +68,20 @@ test.skipIf(!server)("two names of one server need a single forget", async () =>
   for (const site of [one, two, one])
     expect(await site.apply(secret("login"))).toMatchObject(succeeded);
 });
+
+test.skipIf(!server)("a rehearsal that reuses an address leaves production alone", async () => {
+  const { at } = await startDatabase();
+  const production = await siteWith(secretsIn(at("secrets"), at("rest")));
+  await engenho("snapshot", production.file, production.path("saved"));
+  await engenho("copy", at("secrets"), at("rehearsal"));
+  const rehearsal = await siteWith(secretsIn(at("rehearsal"), at("rest")), "");
+  const restore = ["restore", rehearsal.file, production.path("saved"), "--replace"];
+  expect(await rehearsal.refusal()).toContain("give every part a new address");
+  expect(await production.apply(secret("newer"))).toMatchObject(succeeded);
+  expect(await rehearsal.refusal(...restore)).toContain("give every part a new address");
+  expect(await production.shown()).toContain("secret/newer");
+
+  await engenho("copy", at("secrets"), at("rehearsal"), "--replace");
+  await production.route(secretsIn(at("rehearsal"), at("rest")));
+  expect(await production.apply(secret("login"))).toMatchObject({ status: 0, stderr: "" });
+});

@@ -1,5 +1,6 @@
 /** What a mix may show, and an operator who does exactly what each refusal says. */
 
+import { copyFileSync } from "node:fs";
 import { BackendError, type StoreBackend } from "@engenho/sdk";
 import { assert } from "vitest";
 import * as processes from "./processes.ts";
@@ -55,6 +56,15 @@ export class World {
     const path = this.#workspace.file(store, comment);
     this.trace.push(`${path}: ${homes.join()}, retired: ${retired.join()}`);
     return { path, homes, retired, comment };
+  }
+
+  /** Makes a change through a file of its own, and then gives that file these stores. */
+  async editLastWriter(homes: readonly string[]): Promise<File> {
+    const last = this.file(this.current.homes);
+    await (await this.restore(last)).end("resume");
+    const edited = this.file(homes);
+    copyFileSync(edited.path, last.path);
+    return { ...edited, path: last.path };
   }
 
   /** Runs a command, and pauses it at its `at`th step. Each write has two. */

@@ -128,6 +128,15 @@ const refusals: Record<Problem["code"], Refusal> = {
     forget: "secrets",
     restores: true,
   },
+  foreign: {
+    when: "a file that has not made the last change names an equal copy of a part",
+    file: { routes: secretsIn("copy"), writer: "a rehearsal" },
+    stores: [rest(), copy],
+    original: { store: secrets(), differs: false },
+    reader: "open",
+    forget: "secrets",
+    restores: false,
+  },
   taken: {
     when: "a new store is a part of another mix",
     file: { routes: podsIn("new") },

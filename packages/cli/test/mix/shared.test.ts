@@ -34,6 +34,13 @@ describe.skipIf(server === undefined)("a mix on etcd", () => {
     misplaced: "move",
   });
 
+  /** Goes on with a copy, from a file that has not made the last change. */
+  async function replacePart(store: object, original: string) {
+    const site = await siteWith(store, "");
+    expect(await engenho("forget", site.file, at(original))).toMatchObject({ status: 0 });
+    return site;
+  }
+
   beforeAll(async () => {
     if (server !== undefined) cluster = await startEtcd({ server, size: 1 });
     const port = Number(new URL(cluster.endpoints[0] ?? "").port);
@@ -79,7 +86,7 @@ describe.skipIf(server === undefined)("a mix on etcd", () => {
     const old = await siteWith(secretsIn("original", at("copying")));
     const running = await serve(old.file);
     await engenho("copy", at("original"), at("copy"));
-    await siteWith(secretsIn("copy", at("copying")));
+    await replacePart(secretsIn("copy", at("copying")), "original");
     expect((await running.ended).stderr).toContain("is an old copy");
     expect(await old.refusal()).toContain("is an old copy");
   });
@@ -88,7 +95,7 @@ describe.skipIf(server === undefined)("a mix on etcd", () => {
     await siteWith(secretsIn("replaced", at("knowing")));
     await engenho("copy", at("replaced"), at("replacement"));
     await engenho("copy", at("knowing"), at("unknowing"));
-    await siteWith(secretsIn("replacement", at("knowing")));
+    await replacePart(secretsIn("replacement", at("knowing")), "replaced");
 
     const refusal = await (await siteWith(secretsIn("replaced", at("unknowing")), "")).refusal();
     expect(refusal).toContain(`${at("replaced")} is an old copy`);
@@ -99,7 +106,7 @@ describe.skipIf(server === undefined)("a mix on etcd", () => {
   test("a part that is overwritten with the store that it has replaced needs its latest data", async () => {
     await siteWith(secretsIn("earlier", at("beside")));
     await engenho("copy", at("earlier"), at("later"));
-    const site = await siteWith(secretsIn("later", at("beside")));
+    const site = await replacePart(secretsIn("later", at("beside")), "earlier");
     await engenho("copy", at("earlier"), at("later"), "--replace");
 
     const refusal = await site.refusal();

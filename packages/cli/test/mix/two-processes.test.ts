@@ -83,8 +83,10 @@ async function useCopy(world: World, { choice, second, ...first }: Episode) {
   const original = partOf(before, choice);
   if (original === undefined) return;
   const copy = `${original}${world.trace.length}`;
+  const file = await world.editLastWriter(
+    before.homes.map((one) => (one === original ? copy : one)),
+  );
   volumes.set(copy, copyOf(volumes.get(original)));
-  const file = world.file(before.homes.map((one) => (one === original ? copy : one)));
   if (second?.goesBack) await world.use(before, choice);
   const opener = await world.start(["serve", file.path], first.pauseAt % 16);
   if (second) await world.traffic(choice);

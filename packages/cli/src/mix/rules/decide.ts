@@ -13,7 +13,7 @@
 import { compare, type Comparison } from "./compare.ts";
 import type { Facts, Intent } from "./facts.ts";
 import { plan, type Step } from "./plan.ts";
-import { argumentFor, findProblems, type Problem } from "./problems.ts";
+import { argumentFor, findProblems, type Problem, stopsOnlyWriters } from "./problems.ts";
 
 export interface Decision extends Comparison {
   /** `wait` means that another process may be moving or restoring. */
@@ -46,8 +46,7 @@ export function decide(facts: Facts, intent: Intent): Decision {
     return decision("refuse", [{ code: "unmoved" }]);
 
   if (action === "read") {
-    const stopsReader = ({ code }: Problem): boolean => code !== "copy" && code !== "outdated";
-    if (hasMisplaced || problems.some(stopsReader)) return decision("refuse", problems);
+    if (hasMisplaced || !problems.every(stopsOnlyWriters)) return decision("refuse", problems);
     return decision(isOvertaken && layout?.unfinished ? "wait" : "open", problems);
   }
   if (problems.length > 0) return decision("refuse", problems, noteForgotten(comparison, intent));
