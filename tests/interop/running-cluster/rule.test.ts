@@ -320,6 +320,8 @@ describe.skipIf(!(a && b && client))("while the controllers win every race", () 
     const file = await fileWith("secret.json", JSON.stringify({ ...secret, data }));
     expect((await start(["apply", "-f", file, "--store", first]).ended).status).toBe(0);
     await b.other.patch(secret, { metadata: { annotations: { seen: "yes" } } });
+    expect((await moveTo("./first")).stderr).toContain("rotated/main differs");
+    await b.other.delete(secret);
     const { status, stderr } = await moveTo("./first");
     expect(status, stderr).toBe(0);
     const { ownerReferences } = before.metadata;

@@ -5,6 +5,7 @@ import { Face } from "@engenho/faces";
 import { findMisplaced, type Survey } from "@engenho/faces/internal";
 import { BackendError } from "@engenho/sdk";
 import type { OpenMode, OpenPurpose } from "../stores/open-options.ts";
+import { refuseDivergedCopies } from "./diverged-copies.ts";
 import type { Standing } from "./fence.ts";
 import { checkMove, hasStalled } from "./moves.ts";
 import { type Observation, observe } from "./observe.ts";
@@ -176,6 +177,9 @@ export class Coordinator {
     await request.check?.(decision);
     const isRestore = request.action === "restore";
     if (survey) await checkMove(this.#parts, decision, survey, { ...this.#purpose, isRestore });
+    // The command moves resources before it restores.
+    const isReplaced = isRestore || this.#purpose.restore?.isReplacing === true;
+    if (decision.steps.length > 0 && !isReplaced) await refuseDivergedCopies(this.#parts, decision);
   }
 
   /** Resolves to true if it has created any. */

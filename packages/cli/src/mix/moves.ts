@@ -68,7 +68,7 @@ export async function checkMove(
       if (part.capabilities.snapshot !== "none") throw unreadableError(part, problem);
   refuseMoveToMemory(parts, misplaced);
   if (layout === undefined) refuseExchange(parts, misplaced);
-  // No client has been answered since the records were marked, so the source is never the older.
+  // A restore replaces both versions, and `refuseDivergedCopies` checks those of a marked move.
   const isMarked = isRestore || Boolean(layout?.unfinished);
   const overwrites = ({ from, to }: Misplaced): boolean =>
     isMarked && matchOf(from) !== undefined && matchOf(to) !== undefined;

@@ -4,7 +4,7 @@ import { mix } from "@engenho/faces";
 import { BackendError, type ResourceRef } from "@engenho/sdk";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { openStore } from "../../src/index.ts";
-import { type Content, contentAt, open, run, workspace } from "./processes.ts";
+import { type Content, contentAt, deleteDivergedCopy, open, run, workspace } from "./processes.ts";
 import { clients, environment, type OnWrite, volumes } from "./volumes.ts";
 
 const source = "vol:cluster";
@@ -205,6 +205,7 @@ test("an owner keeps an edit that it got before the move was taken back", async 
   const content = await fill(families.before);
   await move(source, "vol:shared", failure(({ name }) => name === "b").onWrite);
   await put("a", [], 7);
+  expect(await deleteDivergedCopy((await move("vol:shared", source)) ?? "")).toBe(true);
   expect(await move("vol:shared", source)).toBeUndefined();
   expect(contentAt(source)).toEqual({ ...content, "Secret default/a": 7 });
 });

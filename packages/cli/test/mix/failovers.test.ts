@@ -66,13 +66,13 @@ test("a delete that reaches a replica without the copy is undone", async () => {
   expect(await outage.finish(outage.moveCommand)).toEqual(allWith(1));
 });
 
-test("an outdated copy is replaced before the first delete", async () => {
+test("an outdated copy stops the move before the first delete", async () => {
   const outage = await move();
   await (await outage.start(outage.moveCommand, () => secretsIn("vol:b") === 3)).end("kill");
   await write("vol:a", "Secret default/z", 2);
-  const mover = await outage.start(outage.moveCommand, () => secretsIn("vol:a") < 2);
-  expect(secretsIn("vol:b", 2)).toBe(1);
-  await mover.end("resume");
+  expect((await outage.run(outage.moveCommand)).output).toContain("default/z differs");
+  expect(secretsIn("vol:a")).toBe(2);
+  expect(await outage.finish(outage.moveCommand)).toEqual({ ...allWith(1), "Secret default/z": 2 });
 });
 
 test("a source that loses the start of a move keeps what has not been copied", async () => {

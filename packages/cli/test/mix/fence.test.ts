@@ -4,7 +4,16 @@ import { readFileSync, utimesSync, writeFileSync } from "node:fs";
 import { createKubeFace } from "@engenho/kube-face";
 import { type StoreBackend, systemClock } from "@engenho/sdk";
 import { assert, expect, test, vi } from "vitest";
-import { contentAt, entryOf, open, run, runUntil, shownBy, workspace } from "./processes.ts";
+import {
+  contentAt,
+  deleteDivergedCopy,
+  entryOf,
+  open,
+  run,
+  runUntil,
+  shownBy,
+  workspace,
+} from "./processes.ts";
 import { copyOf, onHost, volumes } from "./volumes.ts";
 
 const [login, settings] = ["Secret default/login", "ConfigMap default/settings"];
@@ -146,12 +155,13 @@ test("a replaced mover's delete misses a resource that has moved back", async ()
   expect(await shownBy(back)).toEqual(stored);
 });
 
-test.each(["kill", "resume"] as const)("the part being left wins after a %s", async (ending) => {
+test.each(["kill", "resume"] as const)("a write to the old part survives a %s", async (ending) => {
   const next = (await mixWith(before)).file(after);
   const mover = await runUntil(["serve", next], ({ kind }, isDone) => kind === "Secret" && isDone);
   await using late = await open("vol:one");
   await put(late, login, 2);
   expect((await mover[ending]()).status).toBe(ending === "kill" ? 1 : 0);
+  expect(await deleteDivergedCopy((await run(["serve", next])).output)).toBe(ending === "kill");
   expect(await run(["serve", next])).toMatchObject(succeeded);
   expect(await shownBy(next)).toEqual({ ...stored, [login]: 2 });
 });

@@ -148,7 +148,7 @@ export class World {
    */
   async settle(file: File, expected = /$^/, prefersRestore = false): Promise<void> {
     for (let round = 0; ; round++) {
-      const { status, output } = await run(["serve", file.path]);
+      const { status, output } = await this.#serveWithOriginals(file);
       this.trace.push(`settle ${file.path}: ${output}`);
       if (status === 0) break;
       assert.isBelow(round, 1, "the advice does not lead to an open mix");
@@ -161,6 +161,15 @@ export class World {
     this.#checkContent(content);
     [this.#acknowledged, this.#possible, this.current] = [content, [], file];
     for (const list of [this.files, this.used]) if (!list.includes(file)) list.push(file);
+  }
+
+  /** An unacknowledged write can also change an original that a killed move has copied. */
+  async #serveWithOriginals(file: File): ReturnType<typeof run> {
+    for (;;) {
+      const result = await run(["serve", file.path]);
+      if (!(await processes.deleteDivergedCopy(result.output))) return result;
+      this.trace.push(`delete the copy: ${result.output}`);
+    }
   }
 
   async #follow(file: File, refusal: string, prefersRestore: boolean): Promise<void> {

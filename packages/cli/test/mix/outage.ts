@@ -122,6 +122,7 @@ export class Outage {
       const shown = status === 0 ? await shownBy(this.file).catch(() => undefined) : undefined;
       if (shown !== undefined) return shown;
       if (output.includes("is refused")) await this.#follow(output);
+      await processes.deleteDivergedCopy(output);
     }
     return assert.fail("the advice does not lead to an open mix");
   }

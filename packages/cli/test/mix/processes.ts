@@ -61,6 +61,15 @@ export async function run(args: readonly string[], variables: NodeJS.ProcessEnv 
   return { status, output: lines.join("\n") };
 }
 
+/** Keeps the original, if a command has stopped at two versions. Resolves to false otherwise. */
+export async function deleteDivergedCopy(output: string): Promise<boolean> {
+  const [, key, address] = /(\S+ \S+) differs between .*? its copy in (vol:\w+)/.exec(output) ?? [];
+  if (key === undefined || address === undefined) return false;
+  await using store = await open(address);
+  await store.delete(entryOf(key, 0).ref);
+  return true;
+}
+
 /** Runs a command until it ends, or until `pausesAt` first returns true before or after a write. */
 export async function runUntil(
   args: readonly string[],

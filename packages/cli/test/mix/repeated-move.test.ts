@@ -3,9 +3,12 @@
 import { mix } from "@engenho/faces";
 import { expect, test } from "vitest";
 import { contentAt, entryOf, open, run, runUntil, workspace } from "./processes.ts";
+import { volumes } from "./volumes.ts";
 
 const key = "Secret default/a";
 const [from, to] = ["vol:cluster", "vol:cluster-2"];
+const stopped = { status: 1, output: expect.stringMatching(/default\/a .*edited during/) };
+const writes = () => [...volumes.values()].map(({ log }) => log.length);
 
 async function put(address: string, value: number): Promise<void> {
   await using store = await open(address);
@@ -24,10 +27,67 @@ async function interruptAndEdit({ otherwise }: { otherwise: string }): Promise<s
   return path;
 }
 
-test("the command overwrites the edit if any part has a mix record", async () => {
-  const path = await interruptAndEdit({ otherwise: "vol:dir" });
+test.for(["vol:dir", "vol:shared"])(
+  "the command stops at the edit, beside %s",
+  async (otherwise) => {
+    const path = await interruptAndEdit({ otherwise });
+    const before = writes();
+    expect(await run(["serve", path])).toEqual(stopped);
+    expect(writes()).toEqual(before);
+  },
+);
+
+/** Like `interruptAndEdit`, between parts that have mix records. */
+async function betweenRecordedParts() {
+  const { file, snapshot } = await workspace();
+  const secretsIn = (store: string, retired: readonly string[] = []) =>
+    file({
+      routes: [{ kinds: ["Secret"], store }],
+      otherwise: "vol:rest",
+      retired,
+      misplaced: "move",
+    });
+  await run(["restore", secretsIn("vol:a"), snapshot({ [key]: 1 })]);
+  const path = secretsIn("vol:b", ["vol:a"]);
+  await (await runUntil(["serve", path], ({ name }, isDone) => name === "a" && isDone)).kill();
+  await put("vol:b", 2);
+  return { path, secretsIn, snapshot };
+}
+
+test.for([
+  { home: "vol:b", retired: ["vol:a"] },
+  { home: "vol:a", retired: ["vol:b"] },
+  { home: "vol:rest", retired: ["vol:a", "vol:b"] },
+])("the advised command keeps the edit on its way to $home", async ({ home, retired }) => {
+  const path = (await betweenRecordedParts()).secretsIn(home, retired);
+  const refusal = await run(["serve", path]);
+  expect(refusal).toEqual(stopped);
+  const [, advised = ""] = /engenho (delete .*? --store \S+)/.exec(refusal.output) ?? [];
+  expect(await run(advised.split(" "))).toMatchObject({ status: 0 });
   expect(await run(["serve", path])).toMatchObject({ status: 0 });
-  expect([contentAt(from), contentAt(to)]).toEqual([{}, { [key]: 1 }]);
+  expect(contentAt(home)).toEqual({ [key]: 2 });
+});
+
+test("a restore replaces both versions", async () => {
+  const { path, snapshot } = await betweenRecordedParts();
+  const args = ["restore", path, snapshot({ [key]: 3 }), "--replace"];
+  expect(await run(args)).toMatchObject({ status: 0 });
+  expect([contentAt("vol:a"), contentAt("vol:b")]).toEqual([{}, { [key]: 3 }]);
+});
+
+test("a running handle that takes the move over stops at the edit", async () => {
+  const { file } = await workspace();
+  const routes = [{ kinds: ["Secret"], store: "vol:b" }];
+  const path = file({ routes, otherwise: "vol:a", misplaced: "move" });
+  await run(["serve", path]);
+  await put(path, 0);
+  await using server = await open(path);
+  await server.delete(entryOf(key, 0).ref);
+  await put("vol:a", 1);
+  await (await runUntil(["serve", path], ({ name }, isDone) => name === "a" && isDone)).kill();
+  await put("vol:b", 2);
+  await expect(server.list("Secret", undefined, "json")).rejects.toThrow("edited during");
+  expect([contentAt("vol:a"), contentAt("vol:b")]).toEqual([{ [key]: 1 }, { [key]: 2 }]);
 });
 
 test("the command stops at the edit if no part has a mix record", async () => {
