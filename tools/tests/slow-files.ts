@@ -192,6 +192,7 @@ const namesByFolder: Readonly<Record<string, readonly string[]>> = {
     "mix/failovers",
     "mix/fence",
     "mix/guarded-originals",
+    "mix/into-pods",
     "mix/model",
     "mix/moves",
     "mix/owner",
