@@ -256,7 +256,7 @@ describe.skipIf(!(a && b && client))("while the controllers win every race", () 
   });
 
   /** A mix in directories, whose Secret has been copied into the second cluster. */
-  async function interrupted(name: string, writes: number, { fields = {}, owner = {} } = {}) {
+  async function interrupted(name: string, writes: number, { fields = {}, owners = [{}] } = {}) {
     let writesLeft = Infinity;
     const { app, at, attempt } = await siteOf(name, () => writesLeft-- > 0);
     for (const container of await missingContainers(clusters.b, app))
@@ -267,7 +267,9 @@ describe.skipIf(!(a && b && client))("while the controllers win every race", () 
       `${name}/main`,
       { data: { password: btoa("original") }, ...fields },
       {
-        ...ownedBy({ ...app.database, ...owner }),
+        ownerReferences: owners.flatMap(
+          (owner) => Object(ownedBy({ ...app.database, ...owner })).ownerReferences,
+        ),
         ...editedAt({ "/data/password": btoa("edited") }),
       },
     );
@@ -339,13 +341,15 @@ describe.skipIf(!(a && b && client))("while the controllers win every race", () 
     expect((await shown()).data).toEqual(before.data);
   });
 
-  test("a move that is taken back names a copy that could not be linked", async () => {
-    const { moveTo } = await interrupted("unlinked", 2, {
-      owner: { apiVersion: "unknown.example/v1" },
-    });
-    expect((await moveTo("./first")).stderr).toContain(
-      "unlinked/main: its owner reference is missing",
-    );
+  test.for([
+    { name: "outside", is: "outside the store", owners: [{}, { kind: "Other" }] },
+    { name: "unlinked", is: "not linked", owners: [{ apiVersion: "unknown.example/v1" }] },
+  ])("a move that is taken back keeps an owner that is $is", async ({ name, owners }) => {
+    const { before, shown, moveTo } = await interrupted(name, 2, { owners });
+    const { status, stderr } = await moveTo("./first");
+    expect(status, stderr).toBe(0);
+    const { ownerReferences } = before.metadata;
+    expect(await shown()).toMatchObject({ data: before.data, metadata: { ownerReferences } });
   });
 
   test.for(["password", "added"])(
