@@ -91,21 +91,27 @@ describe.skipIf(started === undefined)("on a real cluster", { timeout: 600_000 }
     expect(await isAlive("configmap later -n other")).toBe(false);
   });
 
-  test("an administrator's restore frees the volume that a confined user's could not", async () => {
-    const [store, confined] = [address("waiting"), address("waiting", "dev")];
-    await makeGuestAdmin();
-    await others("create -f -", volume("own", "d", "1Gi"));
-    await apply(confined, claim("name: data", "d"));
-    expect(await volumeOf("data -n team")).toBe("own");
-    const file = await newPath();
-    await engenho("snapshot", confined, file);
-    await others("delete pvc data -n team");
-    await others("create -f -", volume("spare", "d", "1Gi"));
-    for (const flags of [[], ["--replace"]])
-      expect(await engenho("restore", confined, file, ...flags)).toContain("have an administrator");
-    expect(await engenho("restore", store, file, "--replace")).not.toContain("warning");
-    expect(await volumeOf("data -n team")).toBe("own");
-  });
+  test.for(["chosen", "named"])(
+    "an administrator's restore frees a %s volume that a confined user's could not",
+    async (name) => {
+      const [store, confined] = [address(name), address(name, "dev")];
+      await makeGuestAdmin();
+      await others("create -f -", volume(name, name, "1Gi"));
+      const className = name === "named" ? `${name}, volumeName: ${name}` : name;
+      await apply(confined, claim(`name: ${name}`, className));
+      expect(await volumeOf(`${name} -n team`)).toBe(name);
+      const file = await newPath();
+      await engenho("snapshot", confined, file);
+      await others(`delete pvc ${name} -n team`);
+      await others("create -f -", volume(`spare-${name}`, name, "1Gi"));
+      for (const flags of [[], ["--replace"]])
+        expect(await engenho("restore", confined, file, ...flags)).toContain(
+          "have an administrator",
+        );
+      expect(await engenho("restore", store, file, "--replace")).not.toContain("warning");
+      expect(await volumeOf(`${name} -n team`)).toBe(name);
+    },
+  );
 
   test("finished Jobs and Pods do not run again, unless the user asks for it", async () => {
     const store = address("work");
