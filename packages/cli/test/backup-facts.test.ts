@@ -220,18 +220,21 @@ describe("finished work in a directory", () => {
     expect(await factsOf(directory)).toEqual({ finished: [] });
   });
 
-  test("stays finished after a comment in HCL, but not after a new command", async () => {
+  test.for([
+    (version: string) => `"echo \\"step #1\\" && ${version}"`,
+    (version: string) => `<<-END\n  [ $# = 0 ] && ${version}\n  END`,
+  ])("stays finished after a comment in HCL, but not after a new command (%#)", async (script) => {
     const directory = await newPath();
     const apply = async (command: string, comment = "") => {
-      const text = `${comment}\njob "seed" {\n  namespace = "a" ${comment}\n  run = "${command}"\n}\n`;
+      const text = `${comment}\njob "seed" {\n  namespace = "a" ${comment}\n  run = ${script(command)}\n}\n`;
       await engenho("apply", "-f", await fileWith("job.hcl", text), "-s", directory);
     };
-    await apply("a # b");
+    await apply("one");
     const pieces = encodeSnapshotFile(await bytesOf(directory), { finished: [seed] });
     await restored(await fileWith("backup", Buffer.concat(pieces)), directory);
-    await apply("a # b", "# note");
+    await apply("one", "# note");
     expect(await factsOf(directory)).toEqual({ finished: [seed] });
-    await apply("a # c");
+    await apply("two");
     expect(await factsOf(directory)).toEqual({ finished: [] });
   });
 

@@ -2,16 +2,13 @@
 
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
-import { HclText } from "../../adapters/hcl-text.ts";
+import { hclTokens } from "../../adapters/hcl-tokens.ts";
 import { type ManifestValue, readJson, readYaml, writeJson } from "../../adapters/index.ts";
 import { decodeEnvelope, type SnapshotEntry } from "../../codec/index.ts";
 import { BackendError, type ResourceRef } from "../../contract/index.ts";
 import { compareText } from "../../reference/index.ts";
 
 type Fields = Readonly<Record<string, unknown>>;
-
-/** A string, a word, or any other character. */
-const hclToken = /"[^"\n]*"?|[^\s"#]+|[^]/y;
 
 /** Whether resources of this kind can run to an end. */
 export function isWork({ kind }: Pick<ResourceRef, "kind">): boolean {
@@ -58,10 +55,7 @@ function withoutComments(envelope: Uint8Array): Uint8Array {
   const { format, payload } = decodeEnvelope(envelope);
   if (format !== "hcl") return payload;
   try {
-    const text = new HclText(payload);
-    const tokens: string[] = [];
-    for (text.skipLines(); !text.isAtEnd; text.skipLines()) tokens.push(text.match(hclToken));
-    return new TextEncoder().encode(tokens.join(" "));
+    return new TextEncoder().encode(hclTokens(payload).join(" "));
   } catch (error) {
     if (BackendError.is(error)) return payload;
     throw error;
