@@ -50,7 +50,8 @@ export class VisibleNamespaces {
    * @throws BackendError `permission_denied`
    */
   async check(scope: ReadScope, signal: AbortSignal | undefined): Promise<boolean> {
-    if (scope.kind !== "Job") return false;
+    // A scratch store has only the jobs that its own token has written.
+    if (scope.kind !== "Job" || this.#options.prefix !== "") return false;
     const { neededNamespaces = [anyNamespace] } = hintsOf(scope);
     const namespaces = scope.namespace === undefined ? neededNamespaces : [scope.namespace];
     const { only, isNarrowed } = this.#options;
