@@ -46,5 +46,6 @@ function adviceFor(one: Misplaced): string {
   const { kind, name, namespace } = one.ref;
   const scope = namespace === undefined ? [] : ["-n", namespace];
   const words = [kind, name, ...scope, "--store", one.from.name].map(shellWord);
-  return `delete the one that you do not want: engenho delete ${words.join(" ")} keeps the copy`;
+  const login = one.from.name.includes("***") ? ", once you have replaced ***" : "";
+  return `delete the one that you do not want: engenho delete ${words.join(" ")} keeps the copy${login}`;
 }

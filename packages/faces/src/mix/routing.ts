@@ -2,7 +2,6 @@
 
 import { createHash } from "node:crypto";
 import type { ResourceRef, StoreBackend } from "@engenho/sdk";
-import type { Place } from "@engenho/sdk/internal";
 
 /** Sends some kinds or namespaces to one backend. */
 export interface Route {
@@ -29,7 +28,7 @@ export interface Placement {
   /** The kinds and namespaces that the routes name. */
   readonly names: { readonly kinds: readonly string[]; readonly namespaces: readonly string[] };
   /** The part that stores a resource. */
-  partOf(ref: Place | ResourceRef): StoreBackend;
+  partOf(ref: Pick<ResourceRef, "kind" | "namespace"> | ResourceRef): StoreBackend;
   /** The parts that can store resources of a kind, in one namespace if it is given. */
   partsOf(kind: string, namespace?: string): readonly StoreBackend[];
   /** The namespaces in which a part stores a kind. Undefined if it gets the unnamed ones. */
