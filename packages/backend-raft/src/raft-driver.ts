@@ -197,13 +197,16 @@ export class RaftDriver implements Driver {
   async #head(signal?: AbortSignal): Promise<Position | undefined> {
     const { id } = this.#generation;
     const { reached } = this.#feed;
+    const loads = this.#loads;
     const request = { key: this.#layout.pointer };
     const response = await translated(this.#client.retryingCall(rangeCall, request, 1, { signal }));
     const [pointer] = response.kvs;
     const isKnown =
       pointer !== undefined &&
       (pointer.modRevision > reached || new TextDecoder().decode(pointer.value) === id);
-    return isKnown ? revisionIn(response) : undefined;
+    if (isKnown) return revisionIn(response);
+    // A load may have adopted that pointer meanwhile, and must not be repeated for it.
+    return this.#loads === loads ? undefined : this.#head(signal);
   }
 
   async *#events(

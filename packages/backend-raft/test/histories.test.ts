@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 import { encodeEnvelope, type Revision } from "@engenho/sdk";
 import { etcd, type EtcdCluster, serverForTests } from "@engenho/testbed";
-import { describe, expect, onTestFinished, test } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { EtcdClient } from "../src/etcd/etcd-client.ts";
 import { createRaftBackend } from "../src/index.ts";
 import { layoutOf } from "../src/layout.ts";
@@ -13,7 +13,7 @@ import { configMap, contentOf, follow, open, patientMs, startCluster } from "./s
 
 const server = await serverForTests(etcd);
 
-function driverOn({ endpoints }: EtcdCluster): RaftDriver {
+function driverOn({ endpoints }: Pick<EtcdCluster, "endpoints">): RaftDriver {
   const driver = new RaftDriver(
     new EtcdClient({ endpoints, timeoutMs: patientMs }),
     layoutOf("test"),
@@ -72,6 +72,26 @@ describe.skipIf(server === undefined)("a handle", () => {
     expect(state.resets).toBe(1);
     await store.apply("json", configMap("new", "3"));
     expect(await contentOf(other)).toEqual({ kept: "2", new: "3" });
+  });
+
+  test("that has reloaded another history is not reset again by an earlier read", async () => {
+    const [before, after] = [await startCluster(server), await startCluster(server)];
+    await open(after);
+    const address = await openSwitch(before);
+    const driver = driverOn({ endpoints: [address.endpoint] });
+    await driver.load();
+    address.change(after);
+    const loaded = Promise.withResolvers<void>();
+    const spy = vi.spyOn(EtcdClient.prototype, "retryingCall");
+    onTestFinished(() => spy.mockRestore());
+    spy.mockImplementationOnce(async function (this: EtcdClient, ...args) {
+      await loaded.promise;
+      return this.retryingCall(...args);
+    });
+    const syncing = driver.sync();
+    const { position } = await driver.load();
+    loaded.resolve();
+    expect(await syncing).toBe(position);
   });
 
   test("that abandons a load continues from its previous state", async () => {
