@@ -121,7 +121,7 @@ test.each(["ConfigMap", "ConfigMap/default", "ConfigMap/default/a.envelope"])(
     await symlink(outside, join(store, "backups"));
     const linksNamedBy = async (...args: readonly string[]) => {
       const { stdout, stderr } = await engenho(...args);
-      return `${stdout}\n${stderr}`.match(/\S+(?= is a symbolic link)/g);
+      return `${stdout}\n${stderr}`.match(/\/\S+(?=( cannot be read)?: it is a symbolic link)/g);
     };
     const link = [join(store, path)];
     expect(await linksNamedBy("snapshot", store, join(outside, "backup"))).toEqual(link);
