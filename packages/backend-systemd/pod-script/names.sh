@@ -5,12 +5,14 @@
 label=dev.engenho.pod
 
 remove_own_pod() {
-  local found format="{{index .Labels \"$label\"}} {{range .Containers}}{{.Name}} {{end}}"
+  local found format="{{index .Labels \"$label\"}} {{range .Containers}}{{.Name}} {{end}}{{.InfraContainerID}}"
   found=$(podman pod inspect --format "$format" "$pod" 2>/dev/null) || return 0
   if [[ $found != "$pod "* && "$found " != *" ${pod}__infra "* ]]; then
     echo "the pod $pod has another owner: remove it, or give this Pod another name"
     return 1
   fi
+  # A podman that is stopped while it starts a pod forgets this mount, and then cannot remove the pod.
+  findmnt --list --noheadings --output=TARGET | grep "/${found##* }/userdata/shm$" | xargs --delimiter='\n' --no-run-if-empty umount
   podman pod rm --ignore --force --time=0 "$pod" >/dev/null
 }
 

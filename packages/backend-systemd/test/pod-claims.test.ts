@@ -148,9 +148,9 @@ END
 chmod +x ${wrapper}`);
       const mount = name === "file" ? { subPath: "db/row", mountPath: "/data/row" } : undefined;
       const output = await host.output(name, withClaim(name, "cat /data/row", mount));
-      await must(`rm ${wrapper}; test -L ${directory}/db`);
       expect(output).toBe("inside\n");
       await host.store.delete(refOf(name));
+      await must(`rm ${wrapper}; test -L ${directory}/db`);
       expect(await must(`ls /run/engenho/sub-paths; cat ${directory}/moved/row`)).toBe("inside");
     },
   );
@@ -177,5 +177,24 @@ chmod +x /usr/local/bin/podman`);
     await host.store.delete(refOf("cut"));
     await must("rm /usr/local/bin/podman; podman volume rm default_cut");
     expect(await must("podman pod ps --quiet")).toBe("");
+  });
+
+  test("a delete while podman starts the pod leaves no pod and no mount", async () => {
+    // podman mounts the pod's shared memory before it records that it has done so. Its removal then
+    // unmounts and deletes at once. With many mounts, the delete always comes too soon.
+    await must(`mkdir -p /usr/local/bin; cat >/usr/local/bin/podman <<'END'
+#!/bin/sh
+[ "$1 $2" = "pod start" ] || exec /usr/bin/podman "$@"
+directory=$(/usr/bin/podman container inspect --format '{{.StaticDir}}' "$3__infra")
+for _ in $(seq 50); do mount -t tmpfs shm "$directory/shm"; done
+touch /run/mounted; sleep 999
+END
+chmod +x /usr/local/bin/podman`);
+    await host.apply("early", { containers: [shell("exec sleep 999")] });
+    await eventually(async () => void (await must("test -e /run/mounted")));
+    expect(await must("rm /usr/local/bin/podman; cat /proc/mounts")).toContain("/userdata/shm");
+    await host.store.delete(refOf("early"));
+    expect(await must("podman pod ps --quiet")).toBe("");
+    expect(await must("cat /proc/mounts")).not.toContain("/userdata/shm");
   });
 });
