@@ -158,7 +158,8 @@ export class RaftDriver implements Driver {
       // the cluster. Another response may also have revealed an etcd restore meanwhile.
       const isCertain = begun >= position && this.#isFreshlyLoaded;
       this.#isFreshlyLoaded = false;
-      const isAsKnown = isCertain || ((await this.#head()) ?? -1n) >= position;
+      const head = isCertain ? undefined : await this.#head();
+      const isAsKnown = head === undefined || (head.isExplained && head.position >= position);
       if (isAsKnown && !this.#isOtherHistory)
         return this.#events(responses, { generation: id, from });
     } catch (error) {
@@ -172,9 +173,11 @@ export class RaftDriver implements Driver {
 
   async sync(signal?: AbortSignal): Promise<Position> {
     const known = this.#known;
-    const position = await this.#head(signal);
-    if (position === undefined) throw this.#forceReload("none");
-    this.#checkHistory({ position, before: position }, known, "none");
+    const { position, isExplained } = await this.#head(signal);
+    // For a later revision, the caller waits for the watch. That reports a deleted store, or is
+    // resumed on the other cluster, which `changes` notices.
+    if (!isExplained && position <= known.position) throw this.#forceReload("none");
+    if (isExplained) this.#checkHistory({ position, before: position }, known, "none");
     this.#feed.want(position, { brings: "perhaps nothing" });
     return position;
   }
@@ -190,23 +193,19 @@ export class RaftDriver implements Driver {
     return { endpoint, endpoints, watchedEndpoint, generation: this.#generation.id };
   }
 
-  /**
-   * The cluster's current revision, which is at least that of every acknowledged write. It is
-   * undefined if the pointer has changed in a way that no watch will report.
-   */
-  async #head(signal?: AbortSignal): Promise<Position | undefined> {
+  async #head(signal?: AbortSignal): Promise<Head> {
     const { id } = this.#generation;
     const { reached } = this.#feed;
     const loads = this.#loads;
     const request = { key: this.#layout.pointer };
     const response = await translated(this.#client.retryingCall(rangeCall, request, 1, { signal }));
     const [pointer] = response.kvs;
-    const isKnown =
+    const isExplained =
       pointer !== undefined &&
       (pointer.modRevision > reached || new TextDecoder().decode(pointer.value) === id);
-    if (isKnown) return revisionIn(response);
     // A load may have adopted that pointer meanwhile, and must not be repeated for it.
-    return this.#loads === loads ? undefined : this.#head(signal);
+    if (!isExplained && this.#loads !== loads) return this.#head(signal);
+    return { position: revisionIn(response), isExplained };
   }
 
   async *#events(
@@ -372,6 +371,13 @@ export class RaftDriver implements Driver {
       replaced: lastExpected !== "absent",
     };
   }
+}
+
+interface Head {
+  /** The cluster's current revision, which is at least that of every acknowledged write. */
+  readonly position: Position;
+  /** Whether the pointer is the loaded one, or a later one that the watch will report. */
+  readonly isExplained: boolean;
 }
 
 const restoredEtcd = "etcd was restored to an older state, or another cluster has answered";

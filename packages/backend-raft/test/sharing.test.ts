@@ -5,7 +5,19 @@ import type { Socket } from "node:net";
 import { etcd, type EtcdCluster, serverForTests, startEtcd } from "@engenho/testbed";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { encodeEnvelope, type StoreBackend } from "@engenho/sdk";
-import { configMap, contentOf, failureOf, follow, gateway, open, valueOf } from "./support.ts";
+import { EtcdClient } from "../src/etcd/etcd-client.ts";
+import { layoutOf } from "../src/layout.ts";
+import { RaftDriver } from "../src/raft-driver.ts";
+import {
+  configMap,
+  contentOf,
+  failureOf,
+  follow,
+  gateway,
+  open,
+  patientMs,
+  valueOf,
+} from "./support.ts";
 
 const server = await serverForTests(etcd);
 
@@ -127,6 +139,16 @@ describe.skipIf(server === undefined)("on one member", () => {
     for (const each of stores) {
       await expect.poll(() => contentOf(each)).toEqual({ two: "2" });
     }
+  });
+
+  test("a read that finds the store deleted before the watch does waits for the watch", async () => {
+    const client = new EtcdClient({ endpoints: cluster.endpoints, timeoutMs: patientMs });
+    const driver = new RaftDriver(client, layoutOf("early"));
+    onTestFinished(() => driver.close());
+    const { position = 0n } = await driver.load();
+    await gateway(cluster.endpoints[0] ?? "", "kv/deleterange", { key: btoa("early/:current") });
+    expect(await driver.sync()).toBeGreaterThan(position);
+    expect(await driver.sync()).toBeGreaterThan(position);
   });
 
   test("a store follows an external change of its pointer", async () => {
