@@ -18,7 +18,7 @@ probe_container() {
 # Returns 0 when a startup probe has succeeded, and 1 when the probe has stopped the container.
 run_probe() {
   local kind=$1 period=$3 timeout=$4 needed_successes=$5 allowed_failures=$6 grace=$7
-  local successes=0 failures=0 is_ready=false failure due=$((probing_since + $2 * 1000000))
+  local successes=0 failures=0 is_ready=false failure reported="" due=$((probing_since + $2 * 1000000))
   shift 7
   # This unit may have been restarted while the container was ready.
   [[ ! -e $state/$name.readiness ]] || read -r is_ready _ <"$state/$name.readiness"
@@ -30,7 +30,8 @@ run_probe() {
       failures=0 successes=$((successes + 1))
     else
       successes=0 failures=$((failures + 1))
-      if ((failures == 1 || failures == allowed_failures)); then
+      if ((failures == 1 || failures == allowed_failures)) || [[ $failure != "$reported" ]]; then
+        reported=$failure
         say "the $kind probe failed: $failure"
         write_state "$name.probe-failure" "the $kind probe failed: $failure"
       fi

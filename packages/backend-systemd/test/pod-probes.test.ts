@@ -79,15 +79,18 @@ describe.skipIf(problem !== undefined).concurrent("a probe", () => {
 
   test("by HTTP follows redirects, except to another host", async () => {
     const redirect = String.raw`#!/bin/sh
-printf 'HTTP/1.0 302 Found\r\nlocation: %s\r\n\r\n' "$(sed "s/HOST/$HTTP_HOST/" /tmp/to)"`;
+printf 'Status: 302 Found\r\nlocation: %s\r\n\r\n' "$(sed "s/HOST/$HTTP_HOST/" /tmp/to)"`;
     const script = `cd /tmp; mkdir cgi-bin; echo "$0" >cgi-bin/go; chmod +x cgi-bin/go
-      echo /missing >to; echo >found; exec httpd -f -p 81`;
+      echo /missing >to; echo >found
+      until [ -e listen ]; do sleep 0.1; done; exec httpd -f -p 81`;
     const readinessProbe = { httpGet: { port: 81, path: "/cgi-bin/go" }, ...patient };
     await host.apply("moved", {
       containers: [shell(script, { args: [redirect], readinessProbe })],
     });
     const expectFailure = (reason: string): Promise<void> =>
       eventually(async () => expect((await host.status("moved")).message).toContain(reason));
+    await expectFailure("no connection");
+    await host.exec("moved", "touch /tmp/listen");
     await expectFailure("HTTP status 404");
     for (const [good, bad, reason] of [
       ["../found?a=b#c", "go", "stopped after 10 redirects"],
