@@ -19,16 +19,19 @@ function job(name: string, fields: object = {}): Uint8Array {
   return Buffer.from(JSON.stringify({ apiVersion: "batch/v1", kind: "Job", metadata, ...fields }));
 }
 
-async function mixWith(pods: "run" | "stored"): Promise<StoreBackend> {
+async function mixWith(
+  pods: "run" | "stored" | "refused",
+  data?: StoreBackend,
+): Promise<StoreBackend> {
   const live = async () => ({ ready: null, reason: null, object: {} });
   const nothing = async () => {};
   const driver = { load: async () => ({ entries: [] }), put: nothing, remove: nothing };
   const backend = await createBackend(
-    { ...driver, close: nothing, check: nothing, ...(pods === "run" && { live }) },
-    { name: "pods" },
+    { ...driver, close: nothing, check: nothing, ...(pods !== "stored" && { live }) },
+    { name: "pods", ...(pods === "refused" && { capabilities: { kinds: [{ kind: "Service" }] } }) },
   );
-  const otherwise = await createInMemoryBackend();
-  const store = await mix({ routes: [{ kinds: ["Pod"], backend }], otherwise });
+  const routes = [{ kinds: ["Job"], backend: data ?? (await createInMemoryBackend()) }];
+  const store = await mix({ routes, otherwise: backend });
   onTestFinished(() => store.close());
   return store;
 }
@@ -59,7 +62,17 @@ test("a restore skips the finished Jobs that its controller would start", async 
   expect((await snapshotWithFacts(store)).facts).toEqual({ finished: [refOf("shown")] });
 });
 
+test("a finished Job that stays is still known to have finished", async () => {
+  const { bytes, facts } = await backup();
+  const data = await createInMemoryBackend();
+  await data.restore(bytes, { facts });
+  const store = await mixWith("run", data);
+  await store.restore(bytes, { facts });
+  expect((await snapshotWithFacts(store)).facts).toEqual(facts);
+});
+
 test.for([
+  { pods: "refused", runFinished: false },
   { pods: "stored", runFinished: false },
   { pods: "run", runFinished: true },
 ] as const)("with %j, it takes every Job", async ({ pods, runFinished }) => {

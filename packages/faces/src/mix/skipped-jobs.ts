@@ -9,7 +9,8 @@ import {
   type RestoreOptions,
   type SnapshotEntry,
 } from "@engenho/sdk";
-import { finishedIn } from "@engenho/sdk/internal";
+import { finishedIn, snapshotWithFacts } from "@engenho/sdk/internal";
+import { entryOf } from "./kinds.ts";
 import { readKind } from "./part-content.ts";
 import type { Placement } from "./routing.ts";
 
@@ -35,7 +36,15 @@ export async function withoutFinishedJobs(
   const stored = await Promise.all([...parts].map((part) => readKind(part, "Job")));
   const staying = stored.flat().filter(({ ref }) => keys.has(referenceKey(ref)));
   for (const { ref } of skipped) onSkipped?.(ref);
-  const finished = facts.finished.filter((ref) => !keys.has(referenceKey(ref)));
+  // Only its own part knows whether a Job that stays has finished.
+  const knownAsFinished = new Set<string>();
+  for (const part of new Set(staying.map(({ ref }) => placement.partOf(ref)))) {
+    const { facts: own } = await snapshotWithFacts(part);
+    for (const ref of own.finished ?? []) knownAsFinished.add(referenceKey(ref));
+  }
+  const finished = facts.finished.filter(
+    (ref) => !keys.has(referenceKey(ref)) || knownAsFinished.has(referenceKey(ref)),
+  );
   return {
     entries: [...entries.filter(({ ref }) => !keys.has(referenceKey(ref))), ...staying],
     options: { ...options, facts: { ...facts, finished } },
@@ -45,6 +54,7 @@ export async function withoutFinishedJobs(
 /** Whether it is a Kubernetes Job that one part stores, and whose Pods another would run. */
 function isRunElsewhere({ ref, envelope }: SnapshotEntry, placement: Placement): boolean {
   if (ref.kind !== "Job" || placement.partOf(ref).live !== undefined) return false;
-  const runsPods = placement.partOf({ ...ref, kind: "Pod" }).live !== undefined;
+  const podPart = placement.partOf({ ...ref, kind: "Pod" });
+  const runsPods = podPart.live !== undefined && entryOf(podPart, "Pod") !== undefined;
   return runsPods && decodeEnvelope(envelope).format !== "hcl";
 }
