@@ -6,6 +6,7 @@ import { manifestProblems } from "../../tools/check/direction/manifest-problems.
 
 const SDK = "packages/sdk/src";
 const KIT = "packages/conformance/src";
+const CLI = "packages/cli/src";
 const FS = "packages/backend-fs";
 
 describe("against the direction", () => {
@@ -54,6 +55,14 @@ describe("against the direction", () => {
     [`${FS}/src/x.ts`, `import { a } from "../../backend-kube/src/index.ts";`],
     [`${SDK}/backend/x.ts`, `import { a } from "../../../../tools/a.ts";`],
     [`${SDK}/new-folder/x.ts`, ""],
+    [`${CLI}/terminal/x.ts`, `import { a } from "../stores/plugins.ts";`],
+    [`${CLI}/stores/x.ts`, `import type { A } from "../mix/record.ts";`],
+    [`${CLI}/files/x.ts`, `import { a } from "../kinds/kind.ts";`],
+    [`${CLI}/mix/rules/x.ts`, `import { a } from "../../open/open-store.ts";`],
+    [`${CLI}/open/x.ts`, `import { a } from "../commands/get.ts";`],
+    [`${CLI}/commands/x.ts`, `import { a } from "../main.ts";`],
+    [`${CLI}/command.ts`, `import { a } from "./terminal/visible.ts";`],
+    [`${CLI}/new-folder/x.ts`, ""],
   ])("%s: %s", (path, text) => {
     const problems = directionProblems(path, `\n${text}\n`);
     expect(problems).toHaveLength(1);
@@ -90,6 +99,10 @@ describe("with the direction", () => {
     [`${FS}/conformance.ts`, `import { a } from "./src/index.ts";`],
     [`${FS}/test/x.test.ts`, `import { a } from "@engenho/backend-fs";`],
     [`${FS}/test/x.test.ts`, `import { a } from "@engenho/testbed";`],
+    [`${CLI}/terminal/x.ts`, `import type { A } from "../command.ts";`],
+    [`${CLI}/open/x.ts`, `import { a } from "../mix/open-mix.ts";`],
+    [`${CLI}/main.ts`, `import { a } from "./commands/get.ts";`],
+    ["packages/cli/test/x.test.ts", `import { a } from "../src/mix/rules/plan.ts";`],
     ["tools/x.ts", `import { a } from "../packages/sdk/src/index.ts";`],
   ])("%s: %s", (path, text) => {
     expect(directionProblems(path, text)).toEqual([]);

@@ -1,5 +1,5 @@
 /** Opens stores by their addresses, as the `engenho` command does. */
 
 export type { OpenOptions } from "./stores/open-options.ts";
-export { openStore } from "./stores/open-store.ts";
+export { openStore } from "./open/open-store.ts";
 export type { PluginSources } from "./stores/plugins.ts";

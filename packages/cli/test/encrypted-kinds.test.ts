@@ -9,7 +9,7 @@ import {
   startControlPlaneOn,
 } from "@engenho/testbed";
 import { assert, expect, test } from "vitest";
-import { openStore } from "../src/stores/open-store.ts";
+import { openStore } from "../src/open/open-store.ts";
 import { Api, startFace } from "./real-plane.ts";
 import {
   configMap,

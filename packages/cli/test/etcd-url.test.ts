@@ -8,7 +8,7 @@ import { createEtcdFace } from "@engenho/etcd-face";
 import { createKubeFace } from "@engenho/kube-face";
 import { BackendError, createInMemoryBackend } from "@engenho/sdk";
 import { expect, test, vi } from "vitest";
-import { openStore } from "../src/stores/open-store.ts";
+import { openStore } from "../src/open/open-store.ts";
 import { configMap, engenho, names, storeWith, temporaryDirectory } from "./support.ts";
 
 const failure = (text: string) => ({ status: 1, stderr: expect.stringContaining(text) });

@@ -2,7 +2,7 @@
 
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { openStore } from "../src/stores/open-store.ts";
+import { openStore } from "../src/open/open-store.ts";
 import { directoryWith, engenho, fileWith } from "./support.ts";
 
 const metadata = { name: "a" };

@@ -3,7 +3,7 @@
 import { createInMemoryBackend, readJson, readYaml, writeJson, writeYaml } from "@engenho/sdk";
 import { shellQuote } from "@engenho/sdk/internal";
 import { expect, test } from "vitest";
-import { awaitingOutcome } from "../src/units/unit-outcome.ts";
+import { awaitingOutcome } from "../src/kinds/unit-outcome.ts";
 import { configMap, definition, engenho, fileWith, storeWith } from "./support.ts";
 
 test.for([

@@ -21,7 +21,7 @@ import {
   type Workspace,
 } from "@engenho/testbed";
 import { afterAll, beforeEach, describe, expect, onTestFinished, test } from "vitest";
-import { openStore } from "../src/stores/open-store.ts";
+import { openStore } from "../src/open/open-store.ts";
 import { selfSignedCertificate } from "../src/server/self-signed-certificate.ts";
 import { Api, type ApiObject, patiently, startFace, writeCertificate } from "./real-plane.ts";
 import { engenho, names } from "./support.ts";

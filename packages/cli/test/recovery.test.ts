@@ -3,8 +3,8 @@
 import { copyFile, rename, rm, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { connect } from "../src/kinds/client.ts";
-import { openStore } from "../src/stores/open-store.ts";
+import { connect } from "../src/open/client.ts";
+import { openStore } from "../src/open/open-store.ts";
 import {
   configMap,
   engenho,

@@ -3,7 +3,7 @@
 import { join } from "node:path";
 import { encodeEnvelope } from "@engenho/sdk";
 import { describe, expect, test } from "vitest";
-import { openStore } from "../src/stores/open-store.ts";
+import { openStore } from "../src/open/open-store.ts";
 import {
   configMap,
   engenho,

@@ -3,7 +3,7 @@
 import fs from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { findPlainManifest } from "../src/stores/plain-manifests.ts";
+import { findPlainManifest } from "../src/files/plain-manifests.ts";
 import { directoryWith, engenho } from "./support.ts";
 
 const unit = "[Service]\nExecStart=/bin/true\n";

@@ -65,6 +65,47 @@ function suiteLayer(folder: string, index: number): Layer {
   };
 }
 
+/** The folders of the command. Each imports only those before it. */
+const commandFolders = [
+  "terminal",
+  "stores",
+  "files",
+  "server",
+  "etcd",
+  "kinds",
+  "cluster-file",
+  "restore",
+  "mix",
+  "open",
+  "commands",
+];
+const command = commandFolders.map((folder) => `cli/${folder}`);
+
+/** Backends other than the directory are loaded by name, where they are installed. */
+const commandPackages = [
+  SDK,
+  "@engenho/backend-fs",
+  "@engenho/backend-kube",
+  "@engenho/backend-nomad",
+  "@engenho/backend-postgres",
+  "@engenho/backend-raft",
+  "@engenho/backend-systemd",
+  CONFORMANCE,
+  "@engenho/etcd-face",
+  "@engenho/faces",
+  "@engenho/kube-face",
+];
+
+function commandLayer(folder: string, index: number): Layer {
+  return {
+    name: `cli/${folder}`,
+    files: new RegExp(`^packages/cli/src/${folder}/`),
+    uses: ["cli/shared", ...command.slice(0, index)],
+    packages: commandPackages,
+    node: true,
+  };
+}
+
 function sdkLayer(name: string, uses: readonly string[]): Layer {
   const files = new RegExp(`^packages/sdk/src/${name}/`);
   const layer = `sdk/${name}`;
@@ -226,29 +267,25 @@ export const layers: readonly Layer[] = [
     node: true,
   },
   {
-    // Other backends are loaded by name, where they are installed.
-    name: "cli",
-    files: /^packages\/cli\/src\//,
+    // The files beside the folders that any of them may import.
+    name: "cli/shared",
+    files: /^packages\/cli\/src\/(command|runtime|suite-package|versions)\.ts$/,
     uses: [],
-    packages: [
-      SDK,
-      "@engenho/backend-fs",
-      "@engenho/backend-kube",
-      "@engenho/backend-nomad",
-      "@engenho/backend-postgres",
-      "@engenho/backend-raft",
-      "@engenho/backend-systemd",
-      CONFORMANCE,
-      "@engenho/etcd-face",
-      "@engenho/faces",
-      "@engenho/kube-face",
-    ],
+    packages: commandPackages,
+    node: true,
+  },
+  ...commandFolders.map(commandLayer),
+  {
+    name: "cli",
+    files: /^packages\/cli\/src\/[^/]+$/,
+    uses: ["cli/shared", ...command],
+    packages: commandPackages,
     node: true,
   },
   {
     name: "cli tests",
-    files: /^packages\/cli\//,
-    uses: ["cli"],
+    files: /^packages\/cli\/(?!src\/)/,
+    uses: ["cli", "cli/shared", ...command],
     packages: [
       SDK,
       CONFORMANCE,

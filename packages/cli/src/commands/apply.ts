@@ -2,8 +2,8 @@
 
 import { BackendError } from "@engenho/sdk";
 import { applyAll, checkAllRun } from "../kinds/apply-all.ts";
-import { checkNamespace } from "../files/check-namespace.ts";
-import { connect } from "../kinds/client.ts";
+import { checkNamespace } from "../kinds/check-namespace.ts";
+import { connect } from "../open/client.ts";
 import {
   addressOf,
   type Command,
@@ -14,7 +14,7 @@ import {
   UsageError,
 } from "../command.ts";
 import { fileOptions, readFileOptions } from "../files/file-options.ts";
-import { manifestsFor } from "../units/found-units.ts";
+import { manifestsFor } from "../kinds/found-units.ts";
 
 export const apply: Command = {
   name: "apply",

@@ -3,8 +3,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { BackendError } from "@engenho/sdk";
 import { describeUnknownKind } from "../kinds/apply-all.ts";
-import { checkNamespace } from "../files/check-namespace.ts";
-import { connect } from "../kinds/client.ts";
+import { checkNamespace } from "../kinds/check-namespace.ts";
+import { connect } from "../open/client.ts";
 import {
   addressOf,
   type Command,
@@ -16,7 +16,7 @@ import {
   UsageError,
 } from "../command.ts";
 import { fileOptions, readFileOptions } from "../files/file-options.ts";
-import { manifestsFor } from "../units/found-units.ts";
+import { manifestsFor } from "../kinds/found-units.ts";
 import { groupOf } from "../kinds/definitions.ts";
 import { isContainer, type Kind, nameOf } from "../kinds/kind.ts";
 import { withProgress } from "../terminal/progress.ts";

@@ -11,7 +11,7 @@ import { layoutsOf } from "../mix/record.ts";
 import { explainProblems, lossOf } from "../mix/refusals.ts";
 import type { Decision } from "../mix/rules/decide.ts";
 import { argumentFor, findProblems, type Problem } from "../mix/rules/problems.ts";
-import { withLockAdvice } from "../stores/open-reader.ts";
+import { withLockAdvice } from "../open/open-reader.ts";
 import { indented } from "../terminal/explanation.ts";
 import { visible } from "../terminal/visible.ts";
 

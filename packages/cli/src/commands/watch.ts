@@ -1,7 +1,7 @@
 /** `engenho watch`: shows resources and then streams their changes. */
 
 import { BackendError } from "@engenho/sdk";
-import { connect } from "../kinds/client.ts";
+import { connect } from "../open/client.ts";
 import { addressOf, type Command, storeOption, textOption, UsageError } from "../command.ts";
 import { type KindEvent, nameOf } from "../kinds/kind.ts";
 import { selectForReading } from "../kinds/select-for-reading.ts";

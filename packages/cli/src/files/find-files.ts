@@ -3,7 +3,7 @@
 import { globSync, readdirSync, realpathSync, statSync } from "node:fs";
 import { join, relative, sep } from "node:path";
 import { BackendError } from "@engenho/sdk";
-import { isAliasOrMask, isDropInDirectory, isUnitFile } from "../units/unit-file.ts";
+import { isAliasOrMask, isDropInDirectory, isUnitFile } from "./unit-file.ts";
 
 const manifestExtension = /\.(?:ya?ml|json|nomad|nomad\.hcl)$/;
 

@@ -2,7 +2,7 @@
 
 import type { Options, Terminal } from "../command.ts";
 import { visible } from "../terminal/visible.ts";
-import type { Client } from "./client.ts";
+import type { Client } from "./kind.ts";
 import { type Selected, selectObjects } from "./select-objects.ts";
 
 export async function selectForReading(

@@ -11,7 +11,7 @@ import {
 } from "@engenho/faces/internal";
 import { formatReference, type StoreBackend, systemClock } from "@engenho/sdk";
 import { checkRoutes } from "../cluster-file/check-routes.ts";
-import type { OpenPurpose } from "../stores/open-options.ts";
+import type { OpenPurpose } from "./purpose.ts";
 import { areUnchanged, type Seen } from "./part.ts";
 import type { Parts } from "./parts.ts";
 import { refuse } from "./refusals.ts";

@@ -2,7 +2,8 @@
 
 import { type StoreBackend, wrapBackend } from "@engenho/sdk";
 import { at } from "../files/read-input.ts";
-import type { OpenMode, OpenPurpose } from "../stores/open-options.ts";
+import type { OpenMode } from "../stores/open-options.ts";
+import type { OpenPurpose } from "./purpose.ts";
 import { Coordinator } from "./coordinator.ts";
 import { Fence } from "./fence.ts";
 import { FencedPart } from "./fenced-part.ts";

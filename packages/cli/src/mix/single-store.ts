@@ -3,7 +3,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { withoutRecord } from "@engenho/faces/internal";
 import { decodeSnapshot, encodeSnapshot, type StoreBackend, wrapBackend } from "@engenho/sdk";
-import type { OpenPurpose } from "../stores/open-options.ts";
+import type { OpenPurpose } from "./purpose.ts";
 import { Fence, type Standing } from "./fence.ts";
 import { FencedPart } from "./fenced-part.ts";
 import type { Part } from "./part.ts";

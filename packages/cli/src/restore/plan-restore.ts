@@ -15,7 +15,7 @@ import {
 import { checkKept, isInScope, unseenReason } from "@engenho/sdk/internal";
 import { definitionOf, referenceKind } from "../kinds/definitions.ts";
 import { defaultNamespace } from "../stores/open-options.ts";
-import { cancelDeletion, manifestOf } from "./cancel-deletion.ts";
+import { cancelDeletion, manifestOf } from "../kinds/cancel-deletion.ts";
 import { readTarget, type TargetContent } from "./read-target.ts";
 
 export interface RestoreSource {

@@ -2,10 +2,10 @@
 
 import { statSync } from "node:fs";
 import { join } from "node:path";
-import { isDirectory, isFile, storeMarker, walkManifestFiles } from "../files/find-files.ts";
-import { parseFile } from "../files/read-files.ts";
-import { readText } from "../files/read-input.ts";
-import { isUnitFile } from "../units/unit-file.ts";
+import { isDirectory, isFile, storeMarker, walkManifestFiles } from "./find-files.ts";
+import { parseFile } from "./read-files.ts";
+import { readText } from "./read-input.ts";
+import { isUnitFile } from "./unit-file.ts";
 
 /** These limits keep the search short in a large directory, such as a home directory. */
 const maxDepth = 3;

@@ -5,7 +5,7 @@ import type { Terminal } from "../command.ts";
 import { openFor } from "./open-store.ts";
 import { connectToServer, isServerUrl } from "../server/connection.ts";
 import { readServedStore } from "../server/served-store.ts";
-import type { StoreReader } from "./store-reader.ts";
+import type { StoreReader } from "../stores/store-reader.ts";
 
 export const useUrlAdvice = "use the server's URL as the address";
 

@@ -2,16 +2,17 @@
 
 import { redactAddress, type StoreBackend, type StoreLocation } from "@engenho/sdk";
 import { checkRoutes } from "../cluster-file/check-routes.ts";
-import { openFace } from "../cluster-file/open-face.ts";
+import { openFace } from "./open-face.ts";
 import { type FacePlan, isClusterFile, readOneFace } from "../cluster-file/read-cluster-file.ts";
 import type { Terminal } from "../command.ts";
-import { openLocation, type OpenMode, type OpenOptions, type OpenPurpose } from "./open-options.ts";
-import { otherKindsOf, withOtherKinds } from "./other-kinds.ts";
-import { pluginsOf } from "./plugins.ts";
+import { openLocation, type OpenMode, type OpenOptions } from "../stores/open-options.ts";
+import type { OpenPurpose } from "../mix/purpose.ts";
+import { otherKindsOf, withOtherKinds } from "../stores/other-kinds.ts";
+import { pluginsOf } from "../stores/plugins.ts";
 import { withProgress } from "../terminal/progress.ts";
 import { Part } from "../mix/part.ts";
 import { asSingleStore } from "../mix/single-store.ts";
-import { unitLines } from "../units/unit-diagnostics.ts";
+import { unitLines } from "../stores/unit-diagnostics.ts";
 import { visible } from "../terminal/visible.ts";
 
 /**

@@ -3,30 +3,19 @@
 import { createKubeApi, type KubeApiOptions } from "@engenho/kube-face";
 import { BackendError, type Diagnostics, managedBy, type StoreBackend } from "@engenho/sdk";
 import type { Terminal } from "../command.ts";
-import type { Kind } from "./kind.ts";
-import { kubeKinds } from "./kube-kinds.ts";
-import { type ObjectName, withPartialReplay } from "./partial-replay.ts";
-import { apiOver } from "./requests.ts";
-import { withSystemKinds } from "./system-kinds.ts";
-import { undefinedKinds } from "./undefined-kinds.ts";
+import type { Client } from "../kinds/kind.ts";
+import { kubeKinds } from "../kinds/kube-kinds.ts";
+import { type ObjectName, withPartialReplay } from "../kinds/partial-replay.ts";
+import { apiOver } from "../kinds/requests.ts";
+import { withSystemKinds } from "../kinds/system-kinds.ts";
+import { undefinedKinds } from "../kinds/undefined-kinds.ts";
 import { defaultNamespace as fallbackNamespace, type OpenMode } from "../stores/open-options.ts";
-import { useUrlAdvice, withLockAdvice } from "../stores/open-reader.ts";
-import { openFor, warnOfDrift } from "../stores/open-store.ts";
+import { useUrlAdvice, withLockAdvice } from "./open-reader.ts";
+import { openFor, warnOfDrift } from "./open-store.ts";
 import type { ReadManifest } from "../files/read-files.ts";
 import { connectToServer, isServerUrl } from "../server/connection.ts";
 import { readServedStore } from "../server/served-store.ts";
 import { visible } from "../terminal/visible.ts";
-
-export interface Client extends AsyncDisposable {
-  /** Whether the client sees writes from other processes. */
-  readonly seesExternalWrites: boolean;
-  /** The namespace to use if neither a manifest nor `--namespace` names one. */
-  readonly defaultNamespace: string;
-  /** Returns the current kinds. Applying a CustomResourceDefinition changes them. */
-  kinds(): Promise<readonly Kind[]>;
-  /** Returns the store's other kinds. That lists them all, so it is for a name that is unknown. */
-  undefinedKinds(known: readonly Kind[]): Promise<readonly Kind[]>;
-}
 
 /** Disposing of the client leaves the store open. */
 export async function clientOf(store: StoreBackend, options?: KubeApiOptions): Promise<Client> {

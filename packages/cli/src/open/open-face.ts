@@ -6,9 +6,10 @@ import { at } from "../files/read-input.ts";
 import { openMix } from "../mix/open-mix.ts";
 import { Parts } from "../mix/parts.ts";
 import { asSingleStore } from "../mix/single-store.ts";
-import type { OpenMode, OpenPurpose } from "../stores/open-options.ts";
+import type { OpenMode } from "../stores/open-options.ts";
+import type { OpenPurpose } from "../mix/purpose.ts";
 import { withOtherKinds } from "../stores/other-kinds.ts";
-import type { FacePlan } from "./read-cluster-file.ts";
+import type { FacePlan } from "../cluster-file/read-cluster-file.ts";
 
 /**
  * @throws BackendError with the line of the store at fault. Stores that were already opened are

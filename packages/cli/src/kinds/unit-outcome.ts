@@ -7,8 +7,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { LiveState, ResourceRef, StoreBackend } from "@engenho/sdk";
 import { shellQuote } from "@engenho/sdk/internal";
 import { diagnosticLines } from "../stores/store-reader.ts";
-import { unitLines } from "./unit-diagnostics.ts";
-import type { Applied, Outcome } from "../kinds/kind.ts";
+import { unitLines } from "../stores/unit-diagnostics.ts";
+import type { Applied, Outcome } from "./kind.ts";
 
 /**
  * systemd calls a simple service active before it has run the program. One that cannot be run fails

@@ -1,6 +1,6 @@
 /** The order in which units are applied and deleted. */
 
-import type { Ordering } from "../kinds/kind.ts";
+import type { Ordering } from "./kind.ts";
 
 /** The order of one kind of unit, such as `Service`. */
 export function unitOrdering(kind: string): Ordering {

@@ -3,14 +3,14 @@
 import { withoutRecord } from "@engenho/faces/internal";
 import { BackendError, decodeSnapshot } from "@engenho/sdk";
 import { Findings, type Terminal } from "../command.ts";
-import { openReader } from "../stores/open-reader.ts";
-import { warnOfDrift } from "../stores/open-store.ts";
+import { openReader } from "./open-reader.ts";
+import { warnOfDrift } from "./open-store.ts";
 import { diagnosticLines, snapshotOf } from "../stores/store-reader.ts";
 import { withProgress } from "../terminal/progress.ts";
 import { counted } from "../terminal/table-text.ts";
 import { visible } from "../terminal/visible.ts";
-import { describeScope } from "./describe-scope.ts";
-import type { Snapshot } from "./run-restore.ts";
+import { describeScope } from "../restore/describe-scope.ts";
+import type { Snapshot } from "../restore/run-restore.ts";
 
 export interface Backup extends Snapshot {
   /** How many warnings say that it lacks a resource, or that its own store would refuse it. */

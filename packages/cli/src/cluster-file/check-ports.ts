@@ -2,7 +2,7 @@
 
 import { createServer } from "node:net";
 import { listenError } from "@engenho/sdk/internal";
-import type { FacePlan } from "../cluster-file/read-cluster-file.ts";
+import type { FacePlan } from "./read-cluster-file.ts";
 import { at } from "../files/read-input.ts";
 
 interface Port {

@@ -5,7 +5,7 @@
 
 import { BackendError } from "@engenho/sdk";
 import { unitGroup } from "@engenho/sdk/internal";
-import type { Client } from "../kinds/client.ts";
+import type { Client } from "./kind.ts";
 import type { Terminal } from "../command.ts";
 import type { ReadManifest } from "../files/read-files.ts";
 import { visible } from "../terminal/visible.ts";

@@ -1,9 +1,9 @@
 /** Compares the namespace in each manifest with `--namespace`. */
 
 import { BackendError, defaultCapabilities, Domain } from "@engenho/sdk";
-import { definitionOf, groupOf } from "../kinds/definitions.ts";
-import type { Kind } from "../kinds/kind.ts";
-import type { ReadManifest } from "./read-files.ts";
+import { definitionOf, groupOf } from "./definitions.ts";
+import type { Kind } from "./kind.ts";
+import type { ReadManifest } from "../files/read-files.ts";
 
 /**
  * Rejects a manifest that names another namespace, as kubectl does:
