@@ -8,7 +8,7 @@ describe.each(inject("packedPackages"))("$name", ({ contents }) => {
 
   test("has the standard files", () => {
     expect(files).toEqual(expect.arrayContaining(["LICENSE", "package.json"]));
-    expect(manifest.engines).toEqual({ node: ">=22.19" });
+    expect(manifest.engines).toEqual({ node: ">=26" });
     expect(manifest.license).toBe("Apache-2.0");
   });
 
