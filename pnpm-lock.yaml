@@ -70,8 +70,8 @@ catalogs:
       specifier: 0.28.2
       version: 0.28.2
     fast-check:
-      specifier: ^4.11.1
-      version: 4.11.1
+      specifier: ^5.0.1
+      version: 5.0.1
     fs-native-extensions:
       specifier: 1.5.1
       version: 1.5.1
@@ -187,8 +187,8 @@ importers:
         specifier: ~0.16.3
         version: 0.16.3
       fast-check:
-        specifier: ^4.11.1
-        version: 4.11.1
+        specifier: ^5.0.1
+        version: 5.0.1
       fs-native-extensions:
         specifier: 1.5.1
         version: 1.5.1(bare-url@2.7.0)
@@ -350,7 +350,7 @@ importers:
         version: 8.23.1
       fast-check:
         specifier: 'catalog:'
-        version: 4.11.1
+        version: 5.0.1
       pg:
         specifier: 'catalog:'
         version: 8.23.1
@@ -522,7 +522,7 @@ importers:
         version: link:../testbed
       fast-check:
         specifier: 'catalog:'
-        version: 4.11.1
+        version: 5.0.1
 
   packages/backend-systemd:
     dependencies:
@@ -544,7 +544,7 @@ importers:
         version: link:../testbed
       fast-check:
         specifier: 'catalog:'
-        version: 4.11.1
+        version: 5.0.1
 
   packages/cli:
     dependencies:
@@ -593,7 +593,7 @@ importers:
         version: link:../testbed
       fast-check:
         specifier: 'catalog:'
-        version: 4.11.1
+        version: 5.0.1
 
   packages/conformance:
     dependencies:
@@ -620,7 +620,7 @@ importers:
         version: link:../sdk
       fast-check:
         specifier: 'catalog:'
-        version: 4.11.1
+        version: 5.0.1
       get-tsconfig:
         specifier: 'catalog:'
         version: 4.14.8
@@ -682,7 +682,7 @@ importers:
         version: link:../testbed
       fast-check:
         specifier: 'catalog:'
-        version: 4.11.1
+        version: 5.0.1
 
   packages/faces:
     dependencies:
@@ -744,7 +744,7 @@ importers:
         version: 8.18.2
       fast-check:
         specifier: 'catalog:'
-        version: 4.11.1
+        version: 5.0.1
 
   packages/sdk:
     dependencies:
@@ -2921,9 +2921,9 @@ packages:
     resolution: {integrity: sha512-GmhzB1GRLSX1h6PkvlSLZ5g9dSmoA45D/PVnMUSpRAq5v+SnU6ebUb5vZCSel+fzU8D6R2+LDpefqZCTDsvOmQ==}
     engines: {node: '>=12.0.0'}
 
-  fast-check@4.11.1:
-    resolution: {integrity: sha512-Kj5b8mS4aSm19XLX0jMewF+uixh57G8Uw2kE5vhjXETUuJzAQ6r3j3c3intUplKjbw4q8nq9UkBHeSHw4gw5tA==}
-    engines: {node: '>=12.17.0'}
+  fast-check@5.0.1:
+    resolution: {integrity: sha512-QhqzI5HwDBlYie0+RelgFvb/M8vadSaq23nAGsVU8KDYrVAog+2xMJ7OOLLhQEsCR4hjQ+UMSNMXaBBnKjZ7fA==}
+    engines: {node: '>=22.12.0'}
 
   fast-deep-equal@3.1.5:
     resolution: {integrity: sha512-FtbypQDYF6ec2oKHa0VSv9i/6OLyorn5YhL0q72e4VVu8Inec6UaCbRBhvEVluXXr6JO3Y/612ajh9VnS1N2wQ==}
@@ -5670,7 +5670,7 @@ snapshots:
 
   expect-type@1.5.0: {}
 
-  fast-check@4.11.1:
+  fast-check@5.0.1:
     dependencies:
       pure-rand: 8.4.2
 

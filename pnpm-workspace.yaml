@@ -50,8 +50,7 @@ catalog:
   classic-level: 3.0.0
   dbus-native: ~0.16.3
   esbuild: 0.28.2
-  # Version 5 draws other values from the same seed, so released replay commands would run other cases.
-  fast-check: ^4.11.1
+  fast-check: ^5.0.1
   # From 1.5.5 on, the Linux build calls fcntl64, which musl lacks, so a file lock crashes Node on Alpine.
   fs-native-extensions: 1.5.1
   get-tsconfig: ^4.14.8

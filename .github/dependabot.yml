@@ -17,9 +17,6 @@ updates:
       # The types follow the Node that runs the tests.
       - dependency-name: "@types/node"
         update-types: ["version-update:semver-major"]
-      # Version 5 draws other values from a seed, which would change released replay commands.
-      - dependency-name: fast-check
-        update-types: ["version-update:semver-major"]
       # Later versions than 1.5.1 crash on musl.
       - dependency-name: fs-native-extensions
       # The API reference needs an older major version than the packages do.

@@ -13,7 +13,7 @@ import {
   startEtcd,
   startPostgres,
 } from "@engenho/testbed";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, onTestFinished, test } from "vitest";
 import { openMyBackend } from "../released/009-1cbf1451/programs/object-store/open.ts";
 import { expectRoundTrip } from "./round-trip.ts";
@@ -41,7 +41,7 @@ const contents = fc.array(fc.record({ format: formats, payload: payloads }), {
 });
 
 async function expectAnyPayloadKept(open: () => Promise<StoreBackend>) {
-  const property = fc.asyncProperty(contents, async (all) => {
+  const property = fc.property(contents, async (all) => {
     const accepted: Uint8Array[] = [];
     const refused: Uint8Array[] = [];
     for (const [index, { format, payload }] of all.entries()) {

@@ -10,12 +10,12 @@ const repository = join(import.meta.dirname, "../..");
 
 // The cases before the stuck one never yield to a timer, so the limit cannot end those.
 const stuckTests = `
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { test } from "vitest";
 
 const forEver = new Promise(() => {});
 const examples = [[10], [11], [12], [13]];
-const check = (holds, options) => fc.assert(fc.asyncProperty(fc.nat(), holds), options);
+const check = (holds, options) => fc.assert(fc.property(fc.nat(), holds), options);
 
 test("stuck", () => check(async (number) => number !== 12 || forEver, { examples }));
 test("replayed", () => check(async (number) => number !== 12 || forEver, { examples, path: "2" }));

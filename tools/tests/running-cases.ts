@@ -24,10 +24,10 @@ installGlobalPlugin((): PluginInstance<unknown> => {
   let path = -1;
   let shrinks: string | undefined;
   return {
-    decorateRun: (run) => (input) => {
+    decorateRun: (run) => (input, context) => {
       if (shrinks === undefined) path++;
       const current = { path, input, began: performance.now(), shrinks };
-      const result = run(input);
+      const result = run(input, context);
       // No timeout can interrupt a synchronous case.
       if (!(result instanceof Promise)) return result;
       running.add(current);

@@ -72,7 +72,7 @@ describe.skipIf(onPostgres.server === undefined)("on a real PostgreSQL", () => {
     const store = await open(plugin, `${address}${encodeURIComponent("';\\?--")}`);
     const commitIds = fc.string({ unit: fc.oneof(special, fc.constant("é")), maxLength: 8 });
     const written = new Map<string, Uint8Array>();
-    const property = fc.asyncProperty(text, fc.uint8Array(), async (suffix, payload) => {
+    const property = fc.property(text, fc.uint8Array(), async (suffix, payload) => {
       const ref = { kind: "Job", namespace: "default", name: `a${suffix}`.replaceAll("/", "|") };
       const envelope = encodeEnvelope({ ref, payload });
       await store.apply("native", envelope);
@@ -89,7 +89,7 @@ describe.skipIf(onPostgres.server === undefined)("on a real PostgreSQL", () => {
     const edited = await open(plugin, address);
     const db = await connect(database.port);
     let count = 0;
-    const sendsBack = fc.asyncProperty(commitIds, async (commitId) => {
+    const sendsBack = fc.property(commitIds, async (commitId) => {
       await db.query("UPDATE engenho_sql_stores SET commit_id = $1 WHERE name = $2", [
         commitId,
         role,

@@ -59,7 +59,7 @@ test("many returning writers are divided among the maximum number of batches", a
 
 test("every change is in exactly one batch, in arrival order, whichever batch ends first", async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(fc.nat(40), { minLength: 1, maxLength: 30 }),
       fc.integer({ min: 1, max: 5 }),
       async (waves, together) => {

@@ -12,7 +12,7 @@ import {
 } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { encodeEnvelope } from "@engenho/sdk";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import type { Change } from "../src/commit/commit-batch.ts";
 import { DurableTree } from "../src/durable-tree.ts";
@@ -99,8 +99,8 @@ describe("a segment", () => {
     );
   const appends = fc.array(fc.array(change, { minLength: 1, maxLength: 3 }), { maxLength: 4 });
 
-  test("decodes to what was encoded", () => {
-    fc.assert(
+  test("decodes to what was encoded", async () => {
+    await fc.assert(
       fc.property(appends, (drawn) => {
         const whole = appended(drawn).at(-1) ?? Buffer.alloc(0);
         const read = { changes: drawn.flat(), brokenAt: undefined, isTorn: false };
@@ -109,8 +109,8 @@ describe("a segment", () => {
     );
   });
 
-  test("that is truncated is torn, and its complete records are read", () => {
-    fc.assert(
+  test("that is truncated is torn, and its complete records are read", async () => {
+    await fc.assert(
       fc.property(appends, fc.nat(), (drawn, place) => {
         const whole = appended(drawn).at(-1) ?? Buffer.alloc(0);
         const { changes, brokenAt, isTorn } = decodeSegment(
@@ -122,8 +122,8 @@ describe("a segment", () => {
     );
   });
 
-  test("with a flipped bit is torn in the last append and corrupt before it", () => {
-    fc.assert(
+  test("with a flipped bit is torn in the last append and corrupt before it", async () => {
+    await fc.assert(
       fc.property(appends, fc.nat(), fc.integer({ min: 0, max: 7 }), (drawn, at, bit) => {
         const stages = appended(drawn);
         const harmed = Buffer.from(stages.at(-1) ?? []);

@@ -42,22 +42,25 @@ function variants(ref: ResourceRef): readonly ResourceRef[] {
   );
 }
 
-test.each([onMac, onWindows])("references that differ only in case get different files", (make) => {
-  fc.assert(
-    fc.property(reference, (ref) => {
-      const layout = make();
-      const refs = variants(ref);
-      const paths = refs.map((each) => layout.pathOf(each));
-      expect(new Set(paths.map((path) => path.toLowerCase())).size).toBe(
-        new Set(refs.map(referenceKey)).size,
-      );
-      expect(paths.map((path) => layout.spell(path.toUpperCase()))).toEqual(paths);
-    }),
-  );
-});
+test.each([onMac, onWindows])(
+  "references that differ only in case get different files",
+  async (make) => {
+    await fc.assert(
+      fc.property(reference, (ref) => {
+        const layout = make();
+        const refs = variants(ref);
+        const paths = refs.map((each) => layout.pathOf(each));
+        expect(new Set(paths.map((path) => path.toLowerCase())).size).toBe(
+          new Set(refs.map(referenceKey)).size,
+        );
+        expect(paths.map((path) => layout.spell(path.toUpperCase()))).toEqual(paths);
+      }),
+    );
+  },
+);
 
-test("every segment is a name that Windows allows", () => {
-  fc.assert(
+test("every segment is a name that Windows allows", async () => {
+  await fc.assert(
     fc.property(reference, (ref) => {
       for (const segment of onWindows().pathOf(ref).split("/")) {
         expect(segment).toMatch(/^[\w%@.-]{1,255}$/);

@@ -55,8 +55,8 @@ const reference: fc.Arbitrary<ResourceRef> = fc.oneof(
 );
 
 describe("storePath", () => {
-  test("two references never share a path", () => {
-    fc.assert(
+  test("two references never share a path", async () => {
+    await fc.assert(
       fc.property(reference, reference, (a, b) => {
         const same = a.kind === b.kind && a.name === b.name && a.namespace === b.namespace;
         expect(storePath(a) === storePath(b)).toBe(same);
@@ -65,8 +65,8 @@ describe("storePath", () => {
     );
   });
 
-  test("is three portable ASCII segments, none of them an internal name", () => {
-    fc.assert(
+  test("is three portable ASCII segments, none of them an internal name", async () => {
+    await fc.assert(
       fc.property(reference, (ref) => {
         const segments = storePath(ref).split("/");
         expect(segments).toHaveLength(3);
@@ -111,8 +111,8 @@ describe("storePath", () => {
 });
 
 describe("decoding a path", () => {
-  test("a segment decodes to its text", () => {
-    fc.assert(
+  test("a segment decodes to its text", async () => {
+    await fc.assert(
       fc.property(text, (value) => {
         const segment = encodeSegment(value);
         fc.pre(!segment.startsWith("%-"));
@@ -121,8 +121,8 @@ describe("decoding a path", () => {
     );
   });
 
-  test("the fields derived from a path are never wrong", () => {
-    fc.assert(
+  test("the fields derived from a path are never wrong", async () => {
+    await fc.assert(
       fc.property(reference, (ref) => {
         const path = storePath(ref);
         const {

@@ -11,7 +11,7 @@ import {
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { crc32 } from "node:zlib";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { PlatformFindings } from "../src/evidence/examine-platform.ts";
 import { encodeProfile, profileOf, readProfile } from "../src/evidence/platform-profile.ts";
@@ -194,7 +194,7 @@ test("changing any byte of a profile makes it invalid or leaves its meaning unch
   const root = makeDirectory();
   const change = fc.tuple(fc.nat(text.length - 1), fc.integer({ min: 1, max: 255 }));
   await fc.assert(
-    fc.asyncProperty(change, async ([at, by]) => {
+    fc.property(change, async ([at, by]) => {
       const changed = text.slice();
       changed[at] = (changed[at] ?? 0) ^ by;
       const failure = await failureOf(open(root, { platformProfile: written(changed) }));

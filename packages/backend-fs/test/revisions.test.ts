@@ -4,7 +4,7 @@ import { execFileSync } from "node:child_process";
 import { readFileSync, utimesSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { encodeEnvelope, type StoreBackend } from "@engenho/sdk";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterEach, expect, test, vi } from "vitest";
 import { failureOf, makeDirectory, open, podManifest, podRef } from "./support.ts";
 
@@ -170,7 +170,7 @@ test("no revision identifies two states, across writes, crashes and reopens", sl
     text: fc.constantFrom("1", "2"),
   });
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { maxLength: 12 }), async (steps) => {
+    fc.property(fc.array(step, { maxLength: 12 }), async (steps) => {
       vi.useFakeTimers({ toFake: ["Date"] });
       const witness = new Witness();
       for (const each of steps) await witness.act(each);

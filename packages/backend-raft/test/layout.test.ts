@@ -1,6 +1,6 @@
 /** Keys are unique and reversible, and stores never overlap. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { type KeyRange, type Layout, layoutOf } from "../src/layout.ts";
 import { newGenerationId } from "../src/load-generation.ts";
@@ -19,9 +19,9 @@ const inRange = (key: Uint8Array, { key: from, rangeEnd }: KeyRange): boolean =>
 const isReplaced = (key: Uint8Array, layout: Layout, generation: string): boolean =>
   layout.replacedBy(generation).some((range) => inRange(key, range));
 
-test("a reference round-trips through its key, which is only in its own generation and store", () => {
+test("a reference round-trips through its key, which is only in its own generation and store", async () => {
   const layout = layoutOf("some/store");
-  fc.assert(
+  await fc.assert(
     fc.property(reference, (ref) => {
       const key = layout.resource("one", ref);
       expect(layout.referenceOf("one", key)).toEqual(ref);
@@ -37,10 +37,10 @@ test("a reference round-trips through its key, which is only in its own generati
   );
 });
 
-test("a generation's watch range includes the pointer, and newer generations are neither watched nor removed", () => {
+test("a generation's watch range includes the pointer, and newer generations are neither watched nor removed", async () => {
   const layout = layoutOf("store");
   const revision = fc.bigInt(1n, 2n ** 63n - 2n);
-  fc.assert(
+  await fc.assert(
     fc.property(reference, revision, revision, (ref, one, other) => {
       fc.pre(one !== other);
       const [old, young] = [one, other].toSorted((a, b) => (a < b ? -1 : 1)).map(newGenerationId);
@@ -53,10 +53,10 @@ test("a generation's watch range includes the pointer, and newer generations are
   );
 });
 
-test("of concurrently started generations, the winner makes all others obsolete", () => {
+test("of concurrently started generations, the winner makes all others obsolete", async () => {
   const layout = layoutOf("store");
   const revision = fc.bigInt(1n, 2n ** 63n - 2n);
-  fc.assert(
+  await fc.assert(
     fc.property(reference, revision, (ref, begun) => {
       const [one, other] = [newGenerationId(begun), newGenerationId(begun)];
       expect(isReplaced(layout.resource(other, ref), layout, one)).toBe(true);
@@ -78,9 +78,9 @@ test("a fence key is inside its store and outside the watched range", () => {
   }
 });
 
-test("two references never share a key", () => {
+test("two references never share a key", async () => {
   const layout = layoutOf("store");
-  fc.assert(
+  await fc.assert(
     fc.property(reference, reference, (a, b) => {
       const [one, other] = [a, b].map((ref) => Buffer.from(layout.resource("g", ref)).toString());
       expect(one === other).toBe(JSON.stringify(a) === JSON.stringify(b));
@@ -91,9 +91,9 @@ test("two references never share a key", () => {
 const segment = fc.stringMatching(/^[\w.-]{1,4}$/).filter((text) => !/^\.{1,2}$/.test(text));
 const prefix = fc.array(segment, { minLength: 1, maxLength: 4 }).map((parts) => parts.join("/"));
 
-test("two prefixes never overlap, even if one starts with the other", () => {
+test("two prefixes never overlap, even if one starts with the other", async () => {
   const related = fc.tuple(prefix, fc.constantFrom("", "/", "-", "0"), prefix);
-  fc.assert(
+  await fc.assert(
     fc.property(related, reference, ([start, between, rest], ref) => {
       const longer = layoutOf(between === "" ? `${start}${rest}` : `${start}${between}${rest}`);
       const shorter = layoutOf(start);

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { BackendError, type StoreBackend } from "@engenho/sdk";
 import { startSystemd, type SystemdMachine } from "@engenho/testbed";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { createSystemdBackend } from "../src/index.ts";
 import { makeDirectory, openStore, problem, unit } from "./support.ts";
@@ -102,7 +102,7 @@ describe.skipIf(problem !== undefined)("a manifest", () => {
       "a",
     ];
     const text = fc.string({ unit: fc.constantFrom(...pieces), maxLength: 8 });
-    const property = fc.asyncProperty(text, text, async (first, second) => {
+    const property = fc.property(text, text, async (first, second) => {
       const spec = {
         // The last assignment of a setting wins, so the values that might inject one come last.
         Service: { ...runs, User: "nobody", Environment: second },

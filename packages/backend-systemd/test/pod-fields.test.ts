@@ -1,6 +1,6 @@
 /** Each supported field of a Pod takes effect in a real container. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { eventually, image, PodHost, refOf, shell } from "./pod-support.ts";
 import { lookForSystemd } from "./support.ts";
@@ -24,7 +24,9 @@ describe.skipIf(problem !== undefined).concurrent("a container", () => {
 
   test("receives its arguments and variables unchanged", async () => {
     const signs = [..."\\\"'$`%{}()#;@:!+-=[]*~ \t\n\r\u0001\u007fnHux41ü🚀"];
-    const words = fc.sample(fc.string({ unit: fc.constantFrom(...signs), maxLength: 12 }), 300);
+    const words = await fc.sample(fc.string({ unit: fc.constantFrom(...signs), maxLength: 12 }), {
+      numRuns: 300,
+    });
     const escaped = words.map((word) => word.replaceAll("$", "$$$$"));
     const script = `for word; do printf %s "$word" | base64; echo; done; for i in $(seq 0 299); do eval 'printf %s "$V'$i'"' | base64; echo; done`;
     const container = shell(script.replaceAll("$", "$$$$"), {

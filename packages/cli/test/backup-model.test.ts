@@ -22,7 +22,7 @@ import {
   snapshotWithFacts,
   withFacts,
 } from "@engenho/sdk/internal";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 
 const kinds = ["ConfigMap", "Job", "Secret"];
@@ -216,34 +216,31 @@ async function restore(site: Site, { file, seen, done }: Backup): Promise<void> 
 }
 
 test("no chain of backups deletes what its source has not seen, or repeats finished work", async () => {
-  const property = fc.asyncProperty(
-    fc.array(step, { minLength: 25, maxLength: 40 }),
-    async (steps) => {
-      const all = await sites();
-      const at = (number: number) => all[number] as Site;
-      const files: Backup[] = [];
-      let applies = 0;
-      for (const next of steps) {
-        if (next.do === "apply" && at(next.to).takesApplies) {
-          await using store = await open(at(next.to));
-          for (const { kind, ...metadata } of next.refs) {
-            const manifest = { apiVersion: "v1", kind, metadata, spec: { id: `${applies++}` } };
-            await store.apply("json", Buffer.from(JSON.stringify(manifest)));
-          }
-        } else if (next.do === "finish") {
-          const cluster = at(next.to).cluster as Cluster;
-          for (const [key, { ref }] of cluster.entries)
-            if (ref.kind === "Job") cluster.finished.add(key);
-        } else if (next.do === "restore" && files.length > 0) {
-          await restore(at(next.to), files[next.file % files.length] as Backup);
-        } else if (next.do === "snapshot" || next.do === "copy") {
-          const backup = await backUp(at(next.from), next.rights);
-          if (backup !== undefined && next.do === "copy") await restore(at(next.to), backup);
-          else if (backup !== undefined) files.push(backup);
+  const property = fc.property(fc.array(step, { minLength: 25, maxLength: 40 }), async (steps) => {
+    const all = await sites();
+    const at = (number: number) => all[number] as Site;
+    const files: Backup[] = [];
+    let applies = 0;
+    for (const next of steps) {
+      if (next.do === "apply" && at(next.to).takesApplies) {
+        await using store = await open(at(next.to));
+        for (const { kind, ...metadata } of next.refs) {
+          const manifest = { apiVersion: "v1", kind, metadata, spec: { id: `${applies++}` } };
+          await store.apply("json", Buffer.from(JSON.stringify(manifest)));
         }
+      } else if (next.do === "finish") {
+        const cluster = at(next.to).cluster as Cluster;
+        for (const [key, { ref }] of cluster.entries)
+          if (ref.kind === "Job") cluster.finished.add(key);
+      } else if (next.do === "restore" && files.length > 0) {
+        await restore(at(next.to), files[next.file % files.length] as Backup);
+      } else if (next.do === "snapshot" || next.do === "copy") {
+        const backup = await backUp(at(next.from), next.rights);
+        if (backup !== undefined && next.do === "copy") await restore(at(next.to), backup);
+        else if (backup !== undefined) files.push(backup);
       }
-    },
-  );
+    }
+  });
   const numRuns = process.env["SOAK"] === "true" ? 1_500 : 60;
   await fc.assert(property, { seed: Number(process.env["SEED"]), numRuns });
   for (const [what, count] of Object.entries(counts)) expect(count, what).toBeGreaterThan(10);

@@ -92,7 +92,7 @@ test.for([
     minLength: exchangesPerRun,
     maxLength: exchangesPerRun,
   });
-  const property = fc.asyncProperty(batches, async (batch) => {
+  const property = fc.property(batches, async (batch) => {
     const sends: (() => Promise<void>)[] = [];
     for (const exchange of batch) {
       const socket = await open(target, isRoot && exchange.isStranger);

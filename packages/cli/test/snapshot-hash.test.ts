@@ -14,7 +14,7 @@ import {
 } from "@engenho/sdk";
 import { decodeSnapshotFile, encodeSnapshotFile } from "@engenho/sdk/internal";
 import { saveSnapshot } from "@engenho/sdk/sealed";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { openStore } from "../src/index.ts";
 import {
@@ -80,19 +80,15 @@ test("after a change of any one byte, a restore refuses or restores the original
   const reset = await fileWith("reset", Buffer.from(before, "latin1"));
   // The first bytes hold the hash, and decide whether it is found.
   const offsets = fc.oneof(fc.nat(100), fc.nat(bytes.length - 1));
-  const property = fc.asyncProperty(
-    offsets,
-    fc.integer({ min: 1, max: 255 }),
-    async (offset, mask) => {
-      await writeFile(
-        file,
-        bytes.map((byte, at) => (at === offset ? byte ^ mask : byte)),
-      );
-      const { status } = await engenho("restore", target, file, "--replace");
-      expect(await contentOf(target)).toBe(status === 0 ? original : before);
-      if (status === 0) await engenho("restore", target, reset, "--replace");
-    },
-  );
+  const property = fc.property(offsets, fc.integer({ min: 1, max: 255 }), async (offset, mask) => {
+    await writeFile(
+      file,
+      bytes.map((byte, at) => (at === offset ? byte ^ mask : byte)),
+    );
+    const { status } = await engenho("restore", target, file, "--replace");
+    expect(await contentOf(target)).toBe(status === 0 ? original : before);
+    if (status === 0) await engenho("restore", target, reset, "--replace");
+  });
   const numRuns = process.env["SOAK"] === "true" ? 1_000 : 40;
   await fc.assert(property, { seed: Number(process.env["SEED"]), numRuns });
 });

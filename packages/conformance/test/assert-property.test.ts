@@ -1,6 +1,6 @@
 /** Random properties have limits on their runs and on shrinking. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { assertProperty } from "../src/checks/assert-property.ts";
 
@@ -25,4 +25,12 @@ test("a property that holds runs numRuns times", async () => {
   let runs = 0;
   await assertProperty<[number]>([fc.nat()], async () => void runs++, settings);
   expect(runs).toBe(20);
+});
+
+test("a property gets its values and nothing else", async () => {
+  await assertProperty<[string, number]>(
+    [fc.constant("a"), fc.constant(1)],
+    async (...given) => expect(given).toEqual(["a", 1]),
+    settings,
+  );
 });

@@ -8,7 +8,7 @@ import {
   wrapBackend,
   redactAddress,
 } from "@engenho/sdk";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterEach, expect, test } from "vitest";
 import { protectAddress } from "@engenho/sdk/internal";
 import { applyNamed } from "../src/checks/fixtures/apply-manifests.ts";
@@ -111,7 +111,7 @@ test("an address's password is in no output", async () => {
   const repeats = fc.constantFrom(1, 20, 400, 5_000);
   const layer = fc.constantFrom("driver", "wrapper");
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.record({ password: passwords, form: forms, quote: quotes, error: errors, repeats, layer }),
       async (given) => {
         forgetAddresses();
@@ -142,7 +142,7 @@ test("the error of an address that cannot be parsed has no password", async () =
   expect(printed).not.toContain("sesame");
 });
 
-test("a connection string's secret is in no name, command or message", () => {
+test("a connection string's secret is in no name, command or message", async () => {
   const forms = fc.record({
     before: fc.constantFrom("mine:", "jdbc:mine:", "mine:host=h;", "mine:host=h ", "mine://h?"),
     name: fc.constantFrom("password", "passwd", "pwd", "pass", "apiKey", "AccountKey", "token"),
@@ -151,7 +151,7 @@ test("a connection string's secret is in no name, command or message", () => {
   });
   // Protected addresses add up, so each case needs a secret of its own.
   let cases = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(forms, ({ before, name, quotes, after }) => {
       const secret = `Opener${cases++}x`;
       const address = `${before}${name}=${quotes.charAt(0)}${secret}${quotes.charAt(1)}${after}`;
@@ -177,8 +177,8 @@ test("a long value is masked before an assertion cuts it", () => {
   expect(show("opensesame7 ".repeat(100))).not.toContain("open");
 });
 
-test("no cut leaves a part of a password", () => {
-  fc.assert(
+test("no cut leaves a part of a password", async () => {
+  await fc.assert(
     fc.property(passwords, fc.nat(40), fc.nat(5_000), (password, shift, repeats) => {
       forgetAddresses();
       protectAddress(`mine://app:${encodeURIComponent(password)}@host`);

@@ -185,8 +185,8 @@ describe("seeds", () => {
     expect(await seedOf("T-2", 1)).toBe(seed);
   });
 
-  test("seeds are integers that every generator accepts, and differ from id to id", () => {
-    fc.assert(
+  test("seeds are integers that every generator accepts, and differ from id to id", async () => {
+    await fc.assert(
       fc.property(fc.integer(), fc.string(), (seed, id) => {
         const derived = deriveSeed(seed, id);
         expect(Number.isInteger(derived) && derived >= 0 && derived < 2 ** 31).toBe(true);

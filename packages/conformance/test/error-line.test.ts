@@ -17,8 +17,8 @@ function thrownBy(work: () => void): unknown {
 }
 
 describe("one line", () => {
-  test("whatever was thrown", () => {
-    fc.assert(
+  test("whatever was thrown", async () => {
+    await fc.assert(
       fc.property(
         fc.oneof(
           fc.anything(),
@@ -71,22 +71,25 @@ describe("one line", () => {
     expect(errorLine(new Error(`${"x".repeat(length)}: the cause`))).toMatch(/x: the cause$/);
   });
 
-  test("a failed property with its cause, counterexample and seed", () => {
-    const property = fc.property(fc.nat(), (n) => assert.equal(n < 5, true));
-    const thrown = thrownBy(() => fc.assert(property, { seed: 42 }));
+  test("a failed property with its cause, counterexample and seed", async () => {
+    const property = fc.property(fc.nat(), async (n) => assert.equal(n < 5, true));
+    const thrown: unknown = await fc.assert(property, { seed: 42 }).catch((error) => error);
     expect(errorLine(thrown)).toMatch(
       /^Property failed after \d+ tests?: Expected values to be strictly equal: false !== true; counterexample \[5\]; fast-check \{ seed: 42, path: .*\}$/,
     );
   });
 
-  test("a counterexample omits null prototypes", () => {
-    const property = fc.property(fc.record({ a: fc.constant(1) }), () => assert.fail("never"));
-    const thrown = thrownBy(() => fc.assert(property, { seed: 42, examples: [[noPrototype]] }));
+  test("a counterexample omits null prototypes", async () => {
+    const property = fc.property(fc.record({ a: fc.constant(1) }), async () =>
+      assert.fail("never"),
+    );
+    const checked = fc.assert(property, { seed: 42, examples: [[noPrototype]] });
+    const thrown: unknown = await checked.catch((error) => error);
     expect(errorLine(thrown)).toContain('counterexample [{"a":1}]');
   });
 
   test("a counterexample with a schedule omits the schedule's lines", async () => {
-    const property = fc.asyncProperty(fc.nat(), fc.scheduler(), async (_, scheduler) => {
+    const property = fc.property(fc.nat(), fc.scheduler(), async (_, scheduler) => {
       void scheduler.schedule(Promise.resolve());
       await scheduler.waitIdle();
       assert.fail("never");

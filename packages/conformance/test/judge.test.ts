@@ -1,6 +1,6 @@
 /** The verdict follows from recorded facts, in whatever order they arrive. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { requirements } from "../src/requirements/index.ts";
 import { type Attempt, failuresIn, type Problem, stoppedAttempt } from "../src/verdict/attempt.ts";
@@ -119,7 +119,7 @@ test("no order of results, attempts or entries changes a status or the exit stat
     outcomes: Object.fromEntries(results.map((each) => [each.id, outcomeOf(each)])),
     ...judgeRun({ subjects: [{ ...subject, requirements: results }], acceptsKnownFailures: true }),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(allFacts, fc.subarray(ids), fc.gen(), (facts, listed, generate) => {
       const shuffle = <T>(items: T[]): T[] =>
         generate(() => fc.shuffledSubarray(items, { minLength: items.length }));

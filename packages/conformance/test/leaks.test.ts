@@ -175,10 +175,11 @@ describe("no false alarms", () => {
 
   test("fast-check's time limits are not leaks", async () => {
     const report = await runOne(async () => {
-      const property = fc.asyncProperty(fc.nat(), async () => {
+      const property = fc.property(fc.nat(), async () => {
         await new Promise((resolve) => setImmediate(resolve));
       });
-      await fc.assert(property, { numRuns: 20, timeout: 60_000, interruptAfterTimeLimit: 60_000 });
+      const plugins = [fc.timeout(60_000), fc.interruptAfterTimeLimit(60_000)];
+      await fc.assert(property, { numRuns: 20, plugins });
     });
     expect(report).toMatchObject({ status: "passed" });
   });

@@ -1,7 +1,7 @@
 /** An overload excuses a timeout, but never a wrong answer that the check already has. */
 
 import { BackendError, createInMemoryBackend, wrapBackend } from "@engenho/sdk";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { assertProperty } from "../src/checks/assert-property.ts";
 import { assertResolves, violate } from "../src/checks/assertions.ts";

@@ -1,6 +1,6 @@
 /** Names and messages must stay plain text in every report. Independent parsers check that. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { XmlDocument } from "libxml2-wasm";
 import { micromark } from "micromark";
 import { gfm, gfmHtml } from "micromark-extension-gfm";
@@ -34,9 +34,9 @@ function reported(name: string, message: string, module: string): Report {
 
 const texts = [hostileText, hostileText, hostileText] as const;
 
-test("JUnit is well-formed XML 1.0 with the texts in their places", () => {
+test("JUnit is well-formed XML 1.0 with the texts in their places", async () => {
   const all = (xml: XmlDocument, path: string) => xml.find(path).map(({ content }) => content);
-  fc.assert(
+  await fc.assert(
     fc.property(...texts, (name, message, module) => {
       using xml = XmlDocument.fromString(renderJUnit(reported(name, message, module)));
       const [seenName, seen] = [visible(name), visible(message)];
@@ -54,7 +54,7 @@ test("JUnit is well-formed XML 1.0 with the texts in their places", () => {
   );
 });
 
-test("Markdown has the texts as code, without interpreting them", () => {
+test("Markdown has the texts as code, without interpreting them", async () => {
   const html = (report: Report) =>
     micromark(renderMarkdown(report), {
       extensions: [gfm()],
@@ -65,7 +65,7 @@ test("Markdown has the texts as code, without interpreting them", () => {
   const codes = (text: string) =>
     [...text.matchAll(/<code>([^<]*)<\/code>/g)].map(([, code = ""]) => decode(code));
   const benign = tags(html(reported("a", "b", "c")));
-  fc.assert(
+  await fc.assert(
     fc.property(...texts, (name, message, module) => {
       const written = html(reported(name, message, module));
       expect(tags(written)).toEqual(benign);

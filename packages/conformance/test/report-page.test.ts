@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import axe from "axe-core";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Browser, BrowserContext, BrowserContextOptions, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { renderHtml } from "../src/report/html/page.ts";
@@ -316,7 +316,7 @@ describe.skipIf(noBrowser !== undefined)(
         })),
       });
       const elements = async (page: Page) => page.locator("*").count();
-      const generated = fc.sample(hostileText, { numRuns: 30, seed: 4711 });
+      const generated = await fc.sample(hostileText, { numRuns: 30, seed: 4711 });
       const texts = [...new Set([...hostileTexts, ...generated])];
       const page = await open(reported(texts));
       const seen = texts.map(visible);

@@ -6,7 +6,7 @@
 import { createFsBackend } from "@engenho/backend-fs";
 import type { Draft } from "@engenho/sdk/internal";
 import { etcd, serverForTests, startEtcd } from "@engenho/testbed";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import {
   compactMethod,
@@ -266,7 +266,7 @@ test.skipIf(server === undefined).for([
   const subject = new Side(client, await client.revision());
   const seed = Number(process.env["SEED"]) + name.length;
   const outcomes = new Set<unknown>();
-  for (const [index, next] of fc.sample(step, { seed, numRuns: stepCount }).entries()) {
+  for (const [index, next] of (await fc.sample(step, { seed, numRuns: stepCount })).entries()) {
     const [expected, actual] = await Promise.all([reference.run(next), subject.run(next)]);
     expect(actual, `seed ${seed}, step ${index}: ${fc.stringify(next)}`).toEqual(expected);
     outcomes.add((expected as { message?: string }).message);

@@ -2,7 +2,7 @@
 
 import { BackendError, decodeEnvelope, referenceKey, StoreFailedError } from "@engenho/sdk";
 import { ManualClock } from "@engenho/testbed";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { eventTypes, rangeMethod, txnMethod } from "../src/protocol/messages.ts";
 import type { Client } from "./client.ts";
@@ -97,12 +97,12 @@ test("a frozen kind delays other writes for a second once, and then hardly at al
 
 test("with writes that finish out of order or fail, a watch, a list and the store agree", async () => {
   const fates = ["stored", "stored", "stored", "refused", "lost request", "lost reply"] as const;
-  const [script = []] = fc.sample(
+  const [script = []] = await fc.sample(
     fc.array(fc.record({ fate: fc.constantFrom(...fates), turns: fc.nat(8) }), {
       minLength: 300,
       maxLength: 300,
     }),
-    1,
+    { numRuns: 1 },
   );
   const { store, intercept } = await interceptedStore();
   const { client, face } = await serve(store, {}, { revisionBlock: 50 });

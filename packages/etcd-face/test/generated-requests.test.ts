@@ -3,7 +3,7 @@
  * client.
  */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import {
   compactMethod,
@@ -63,7 +63,7 @@ test("a damaged request is answered, or refused as the client's mistake", async 
   const request = fc
     .constantFrom(...requests)
     .chain(([path, body]) => fc.tuple(fc.constant(path), damaged(body)));
-  for (const [path, body] of fc.sample(request, numRuns)) {
+  for (const [path, body] of await fc.sample(request, { numRuns })) {
     const status = await client.send(path, body).then(
       () => "OK",
       (error: unknown) => (error instanceof CallError ? error.status : String(error)),
@@ -83,7 +83,9 @@ test("a damaged request is answered, or refused as the client's mistake", async 
 test("a damaged watch request leaves its stream working, or ends it as the client's mistake", async () => {
   const { client } = await serve(await memory());
   const create = { key, rangeEnd: "z", startRevision: 2, filters: Uint8Array.of(1), watchId: 3 };
-  for (const body of fc.sample(damaged(framed(watchMethod, { create })), numRuns / 10)) {
+  for (const body of await fc.sample(damaged(framed(watchMethod, { create })), {
+    numRuns: numRuns / 10,
+  })) {
     const watch = client.watch();
     watch.stream.write(body);
     watch.send({ create: { key, watchId: 2 ** 40 } });
@@ -97,9 +99,9 @@ test("a damaged watch request leaves its stream working, or ends it as the clien
   }
 });
 
-test("messages are the same however their bytes are divided", () => {
+test("messages are the same however their bytes are divided", async () => {
   const sizes = fc.array(fc.integer({ min: 1, max: 12 }), { minLength: 1 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.uint8Array()), sizes, (messages, chunkSizes) => {
       const room = Buffer.alloc(framePrefixBytes);
       const bytes = Buffer.concat(messages.map((one) => withPrefix(Buffer.concat([room, one]))));

@@ -81,7 +81,7 @@ describe.each(Object.entries(stores))("%s", (_, open) => {
         busy: fc.subarray(namespaces, { minLength: 1 }),
         burst: fc.integer({ min: 1, max: 8 }),
       });
-      const property = fc.asyncProperty(runs, async ({ sizes, bufferLimit, busy, burst }) => {
+      const property = fc.property(runs, async ({ sizes, bufferLimit, busy, burst }) => {
         const { store, events, write } = await watchPods(sizes, bufferLimit);
         const size = sizes.reduce((sum, one) => sum + one);
         const copy = new Map<string, string>();

@@ -1,6 +1,6 @@
 /** Moves and restores during which a server loses its last writes. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { assert, expect, test } from "vitest";
 import { allWith, Outage } from "./outage.ts";
 import { contentAt, entryOf, open, runUntil, shownBy, workspace } from "./processes.ts";
@@ -240,7 +240,7 @@ test("a paused mover is ended before forget takes its move back", async () => {
 test("no failover loses a resource silently", { timeout: 3_600_000 }, async () => {
   const files = await workspace();
   const events = new Set<string>();
-  const property = fc.asyncProperty(scenarios, async (one) => {
+  const property = fc.property(scenarios, async (one) => {
     // The manual states this limit: only the command itself can undo a delete that was in flight.
     const stepsAfterFailover = one.faultAt - (one.replicaStopsAt + one.lag + 1);
     fc.pre(one.fault === "none" || ![1, 2].includes(stepsAfterFailover));

@@ -12,7 +12,7 @@ import {
   encodeEnvelope,
   encodeSnapshot,
 } from "@engenho/sdk";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { assert, expect, test } from "vitest";
 import { openStore } from "../../src/index.ts";
 import { engenho, temporaryDirectory } from "../support.ts";
@@ -286,29 +286,26 @@ test.for(Array.from({ length: batches }, (_, batch) => batch))(
       moves: true,
       retires: true,
     };
-    const property = fc.asyncProperty(
-      fc.array(step, { maxLength: 25, size: "max" }),
-      async (steps) => {
-        disks.mounted.clear();
-        const run = new Run(file);
-        await run.route(first);
-        await run.restore(
-          { "Secret/shop/x": 1, "Secret/ci/x": 2, "Pod/ci/x": 3, "ConfigMap/shop/x": 4 },
-          Infinity,
-        );
-        run.recorded();
-        await run.take({ type: "start", crashAfter: Infinity });
-        for (const next of steps) await run.take(next);
+    const property = fc.property(fc.array(step, { maxLength: 25, size: "max" }), async (steps) => {
+      disks.mounted.clear();
+      const run = new Run(file);
+      await run.route(first);
+      await run.restore(
+        { "Secret/shop/x": 1, "Secret/ci/x": 2, "Pod/ci/x": 3, "ConfigMap/shop/x": 4 },
+        Infinity,
+      );
+      run.recorded();
+      await run.take({ type: "start", crashAfter: Infinity });
+      for (const next of steps) await run.take(next);
 
-        // Refusing for ever would also be safe. With its disks back, the mix must open again.
-        run.mount();
-        if (run.isRestoreInDoubt) return;
-        await run.followAdvice();
-        await run.route({ ...first, otherwise: run.anchors[0] ?? "" });
-        await using store = (await run.open(Infinity)) ?? (await run.forgetTakenBack());
-        expect(store).toBeDefined();
-      },
-    );
+      // Refusing for ever would also be safe. With its disks back, the mix must open again.
+      run.mount();
+      if (run.isRestoreInDoubt) return;
+      await run.followAdvice();
+      await run.route({ ...first, otherwise: run.anchors[0] ?? "" });
+      await using store = (await run.open(Infinity)) ?? (await run.forgetTakenBack());
+      expect(store).toBeDefined();
+    });
     // A part is retired, with a crash at each write.
     const retiring = { routes: [], otherwise: "disk:a", moves: false, retires: true };
     const examples = Array.from({ length: 15 }, (_, writes): [Step[]] => [

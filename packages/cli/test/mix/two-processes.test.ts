@@ -4,7 +4,7 @@
  * acknowledged write, and the command in a refusal must succeed and lose only what it names.
  */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { assert, expect, test } from "vitest";
 import { type File, World } from "./model-world.ts";
 import { run, workspace } from "./processes.ts";
@@ -166,7 +166,7 @@ test("no move, restore, copy or old file loses a write", { timeout: 3_600_000 },
   const counts: Record<string, number> = {};
   const count = (event: string) => void (counts[event] = (counts[event] ?? 0) + 1);
   const episodes = fc.array(episode, { minLength: 1, maxLength: 10, size: "max" });
-  const property = fc.asyncProperty(fc.constantFrom(...pools), episodes, async (pool, all) => {
+  const property = fc.property(fc.constantFrom(...pools), episodes, async (pool, all) => {
     const at = (indexes: readonly number[]) => indexes.map((one) => pool[one % pool.length] ?? "");
     const world = new World(files, at([1, 0, 0]), count);
     const backups = new Map<string, Volume>();

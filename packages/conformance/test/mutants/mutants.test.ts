@@ -30,8 +30,10 @@ test("every requirement is named by some mutant", () => {
 // Running every mutant against the whole suite takes minutes, so that is left to `npm run mutants`.
 const seed = Number(process.env["SEED"]);
 
+const someSubjects = await chosen(soundSubjects, 1);
+
 describe(`chosen by seed ${seed}`, () => {
-  test.each(chosen(soundSubjects, 1))("the correct subject $name passes", async (subject) => {
+  test.each(someSubjects)("the correct subject $name passes", async (subject) => {
     expect(await shortcomings(subject, requirements)).toEqual([]);
   });
 });
@@ -43,7 +45,7 @@ test.concurrent.for(mutants)("a backend that $title is found ($id)", async (muta
   expect(kills.map(({ id }) => id)).toEqual(mutant.breaks);
 });
 
-function chosen<T>(all: readonly T[], count: number): readonly T[] {
+async function chosen<T>(all: readonly T[], count: number): Promise<readonly T[]> {
   const some = fc.shuffledSubarray([...all], { minLength: count, maxLength: count });
-  return fc.sample(some, { seed, numRuns: 1 })[0] ?? [];
+  return (await fc.sample(some, { seed, numRuns: 1 }))[0] ?? [];
 }

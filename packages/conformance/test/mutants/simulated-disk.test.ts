@@ -1,6 +1,6 @@
 /** The simulated disk keeps synced data and may lose everything else. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import {
   createSimulatedDisk,
@@ -66,9 +66,9 @@ test("a directory is lost, with its contents, unless its parent is synced", asyn
 });
 
 test("after any power loss, a file has its old bytes, its new bytes or a part, and synced files are intact", async () => {
-  const choices = fc.infiniteStream(fc.nat(3));
+  const choices = fc.iterator(fc.nat(3), { minLength: Infinity });
   await fc.assert(
-    fc.asyncProperty(choices, async (stream) => {
+    fc.property(choices, async (stream) => {
       const disk = createSimulatedDisk();
       await disk.write("safe", bytes("kept"));
       await disk.write("changed", bytes("before"));

@@ -1,6 +1,6 @@
 /** Strings that change meaning if they are not escaped. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 const attacks = [
   "</script><script>alert(1)</script>",

@@ -3,7 +3,7 @@
  * conflicts on both servers.
  */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { beforeAll, expect, test } from "vitest";
 import { mergePatch as merged } from "../../src/patches/merge-patch.ts";
 import {
@@ -158,7 +158,7 @@ export function differentialTests(simulated: Client, real: Client): void {
     "agree on random writes to a $kind",
     { timeout: 900_000 },
     async (subject) => {
-      const property = fc.asyncProperty(stepsFor(subject), async (steps) => {
+      const property = fc.property(stepsFor(subject), async (steps) => {
         const name = uniqueName("random");
         const path = `${collectionOf(subject)}/${name}`;
         for (const step of steps) {

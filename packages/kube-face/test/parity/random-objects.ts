@@ -3,7 +3,7 @@
  * writers often collide.
  */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Json, JsonObject } from "../../src/values/json.ts";
 import { anyObject } from "../support.ts";
 

@@ -73,8 +73,8 @@ function flaw(error: unknown): string | undefined {
   return `${error.message} ${String(error.cause)}`.includes("hunter2") ? error.message : undefined;
 }
 
-test("random bytes", () => {
-  fc.assert(
+test("random bytes", async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 200 }), (body) => {
       expect(errorsOf(body).map(flaw)).not.toContainEqual(expect.any(String));
     }),
@@ -82,12 +82,12 @@ test("random bytes", () => {
   );
 });
 
-test("random text built from YAML, JSON and HCL tokens", () => {
+test("random text built from YAML, JSON and HCL tokens", async () => {
   const soup = fc.string({
     unit: fc.constantFrom(..."[]{}:,-?&*!|>%@'\"#\\ \n\t\r0a.<~=$/"),
     maxLength: 60,
   });
-  fc.assert(
+  await fc.assert(
     fc.property(soup, (source) => {
       expect(errorsOf(encode(source)).map(flaw)).not.toContainEqual(expect.any(String));
     }),
@@ -95,14 +95,14 @@ test("random text built from YAML, JSON and HCL tokens", () => {
   );
 });
 
-test("manifests with a few bytes changed, and no secret in the messages", () => {
+test("manifests with a few bytes changed, and no secret in the messages", async () => {
   const inserted = fc.string({
     unit: fc.constantFrom(..."[]{}:,-?&*!|>%'\"#\\ \n\t"),
     maxLength: 3,
   });
   const change = fc.tuple(fc.nat(), fc.nat(4), inserted);
   let refused = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.constantFrom(encode(yaml), encode(json), encode(hcl), envelope),
       fc.array(change, { minLength: 1, maxLength: 3 }),

@@ -12,8 +12,8 @@ import { decode, encode, fromPlain, toPlain, value } from "./arbitrary-values.ts
 import { failure } from "./failure.ts";
 
 describe("readJson", () => {
-  test("agrees with JSON.parse on arbitrary JSON", () => {
-    fc.assert(
+  test("agrees with JSON.parse on arbitrary JSON", async () => {
+    await fc.assert(
       fc.property(
         fc.json({ stringUnit: "binary" }),
         fc.constantFrom(0, 1, "\t"),
@@ -25,7 +25,7 @@ describe("readJson", () => {
     );
   });
 
-  test("refuses whatever JSON.parse refuses", () => {
+  test("refuses whatever JSON.parse refuses", async () => {
     const inserted = fc.constantFrom(...'{}[]",:\\u0-+.eEx \n\u0000\ufefftn');
     const broken = fc
       .tuple(fc.json(), fc.nat(), fc.nat(3), inserted)
@@ -34,7 +34,7 @@ describe("readJson", () => {
         return (source.slice(0, at) + text + source.slice(at + length)).toWellFormed();
       })
       .filter((source) => !isJson(source));
-    fc.assert(
+    await fc.assert(
       fc.property(broken, (source) => {
         const error = failure(() => readJson(encode(source)));
         expect(error.code).toBe("invalid_manifest");
@@ -44,8 +44,8 @@ describe("readJson", () => {
     );
   });
 
-  test("reads back what writeJson wrote", () => {
-    fc.assert(
+  test("reads back what writeJson wrote", async () => {
+    await fc.assert(
       fc.property(value, (manifest) => {
         expect(readJson(writeJson(manifest))).toEqual(manifest);
       }),

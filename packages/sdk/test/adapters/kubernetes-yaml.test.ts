@@ -2,7 +2,7 @@
 
 import { execFileSync } from "node:child_process";
 import { kubernetesYaml, serverForTests } from "@engenho/testbed";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { BackendError } from "../../src/contract/index.ts";
 import { DecimalNumber, type ManifestValue } from "../../src/adapters/index.ts";
@@ -112,8 +112,8 @@ describe.skipIf(program === undefined)(
       expect(faultsOf(read).slice(0, 3)).toEqual([]);
     });
 
-    test(`Kubernetes reads back ${40_000 * share} difficult strings that we wrote`, () => {
-      const values = fc.sample(nastyText, { numRuns: 40_000 * share, seed }).map(
+    test(`Kubernetes reads back ${40_000 * share} difficult strings that we wrote`, async () => {
+      const values = (await fc.sample(nastyText, { numRuns: 40_000 * share, seed })).map(
         (text) =>
           new Map<string, ManifestValue>([
             ["list", [text, new Map([[text, text]])]],

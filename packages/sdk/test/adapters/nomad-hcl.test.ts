@@ -10,8 +10,8 @@ import { failure } from "./failure.ts";
 const reference = (source: string): unknown => nomadHcl.reference(encode(source));
 const inJob = (lines: string): string => `job "web" {\n${lines}\n}\n`;
 
-test("reads the expected reference from a generated job without modifying the body", () => {
-  fc.assert(
+test("reads the expected reference from a generated job without modifying the body", async () => {
+  await fc.assert(
     fc.property(arbitraryJob, ({ source, ref }) => {
       const body = encode(source);
       expect(nomadHcl.reference(body)).toEqual(ref);

@@ -7,8 +7,8 @@ import { readJson, readYaml, writeJson, writeYaml } from "../../src/adapters/ind
 import { awkwardTexts, decode, text, toPlain, value } from "./arbitrary-values.ts";
 
 describe("writeYaml", () => {
-  test("round-trips through readYaml", () => {
-    fc.assert(
+  test("round-trips through readYaml", async () => {
+    await fc.assert(
       fc.property(value, (manifest) => {
         expect(readYaml(writeYaml(manifest))).toEqual(manifest);
       }),
@@ -35,8 +35,8 @@ describe("writeYaml", () => {
     ]);
   });
 
-  test("translates JSON to YAML and back without loss", () => {
-    fc.assert(
+  test("translates JSON to YAML and back without loss", async () => {
+    await fc.assert(
       fc.property(value, (manifest) => {
         const json = writeJson(manifest);
         expect(decode(writeJson(readYaml(writeYaml(readJson(json)))))).toBe(decode(json));
@@ -52,34 +52,37 @@ describe("writeYaml", () => {
     },
   );
 
-  test.each(["1.2", "1.1"] as const)("a YAML %s reader reads the same strings back", (version) => {
-    const read = (manifest: Map<string, unknown>): unknown =>
-      parseLibrary(decode(writeYaml(manifest as never)), {
-        version,
-        mapAsMap: true,
-        logLevel: "error",
-      });
-    for (const awkward of awkwardTexts) {
-      const manifest = new Map<string, unknown>([
-        ["value", awkward],
-        [awkward, ["a", [awkward]]],
-      ]);
-      expect(read(manifest)).toEqual(manifest);
-    }
-    fc.assert(
-      fc.property(text, text, (key, item) => {
+  test.each(["1.2", "1.1"] as const)(
+    "a YAML %s reader reads the same strings back",
+    async (version) => {
+      const read = (manifest: Map<string, unknown>): unknown =>
+        parseLibrary(decode(writeYaml(manifest as never)), {
+          version,
+          mapAsMap: true,
+          logLevel: "error",
+        });
+      for (const awkward of awkwardTexts) {
         const manifest = new Map<string, unknown>([
-          [key, item],
-          ["nested", [item, new Map([[key, item]])]],
+          ["value", awkward],
+          [awkward, ["a", [awkward]]],
         ]);
         expect(read(manifest)).toEqual(manifest);
-      }),
-      { numRuns: 1000 },
-    );
-  });
+      }
+      await fc.assert(
+        fc.property(text, text, (key, item) => {
+          const manifest = new Map<string, unknown>([
+            [key, item],
+            ["nested", [item, new Map([[key, item]])]],
+          ]);
+          expect(read(manifest)).toEqual(manifest);
+        }),
+        { numRuns: 1000 },
+      );
+    },
+  );
 
-  test("the yaml library reads the same value back as YAML 1.2", () => {
-    fc.assert(
+  test("the yaml library reads the same value back as YAML 1.2", async () => {
+    await fc.assert(
       fc.property(value, (manifest) => {
         const parsed: unknown = parseLibrary(decode(writeYaml(manifest)), { mapAsMap: true });
         expect(parsed).toEqual(toPlain(manifest));

@@ -9,7 +9,7 @@ import {
   type StoreBackend,
 } from "@engenho/sdk";
 import { ManualClock } from "@engenho/testbed";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { beforeEach, describe, expect, test } from "vitest";
 import { ArrayLog } from "./array-log.ts";
 import { eventsOf } from "./changes/support.ts";
@@ -136,9 +136,9 @@ test("whatever overlaps, a handle ends up with the system's state and reports on
     fc.constantFrom("apply", "apply", "delete", "read", "outside", "lose", "wait", "wait"),
     fc.nat(3),
   );
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.array(step, { minLength: 10, maxLength: 30 }),
-    fc.infiniteStream(fc.nat(3)),
+    fc.iterator(fc.nat(3), { minLength: Infinity }),
     fc.boolean(),
     fc.boolean(),
     async (steps, delays, isConsistent, losesWrites) => {

@@ -8,7 +8,7 @@ import {
   encodeSnapshot,
 } from "@engenho/sdk";
 import * as cborg from "cborg";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 
 const text = fc.string({ unit: "binary", maxLength: 40 });
@@ -29,8 +29,8 @@ const envelope = fc
     format === undefined ? { ref, payload } : { ref, format, payload },
   );
 
-test("an envelope round-trips and matches another CBOR encoder's output", () => {
-  fc.assert(
+test("an envelope round-trips and matches another CBOR encoder's output", async () => {
+  await fc.assert(
     fc.property(envelope, (original) => {
       const bytes = encodeEnvelope(original);
       expect(decodeEnvelope(bytes)).toEqual(original);
@@ -71,7 +71,7 @@ describe("hostile bytes", () => {
     }
   };
 
-  test("mutated envelopes and snapshots either decode or throw corrupt", () => {
+  test("mutated envelopes and snapshots either decode or throw corrupt", async () => {
     const mutation = fc.record({
       original: envelope,
       edits: fc.array(fc.record({ at: fc.nat(), byte: fc.nat(255), drop: fc.boolean() }), {
@@ -79,7 +79,7 @@ describe("hostile bytes", () => {
         maxLength: 4,
       }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(mutation, ({ original, edits }) => {
         for (const [read, bytes] of [
           [decodeEnvelope, encodeEnvelope(original)],
@@ -98,8 +98,8 @@ describe("hostile bytes", () => {
     );
   });
 
-  test("well-formed CBOR of any other shape is corrupt", () => {
-    fc.assert(
+  test("well-formed CBOR of any other shape is corrupt", async () => {
+    await fc.assert(
       fc.property(fc.anything({ withDate: false, maxDepth: 4 }), (value) => {
         let bytes: Uint8Array;
         try {

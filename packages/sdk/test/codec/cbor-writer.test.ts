@@ -2,7 +2,7 @@
 
 import { decodeEnvelope, decodeSnapshot, encodeEnvelope, encodeSnapshot } from "@engenho/sdk";
 import { encode } from "cborg";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 
 /** Well-formed, possibly empty text with characters of one to four bytes. */
@@ -39,8 +39,8 @@ function cborg(value: unknown): Uint8Array {
   return new Uint8Array(encode(value));
 }
 
-test("any envelope matches cborg's output and round-trips", () => {
-  fc.assert(
+test("any envelope matches cborg's output and round-trips", async () => {
+  await fc.assert(
     fc.property(envelope, (value) => {
       const bytes = encodeEnvelope(value);
       expect(bytes).toEqual(cborg({ ...value, ref: asCborg(value.ref) }));
@@ -49,9 +49,9 @@ test("any envelope matches cborg's output and round-trips", () => {
   );
 });
 
-test("any snapshot matches cborg's output and round-trips", () => {
+test("any snapshot matches cborg's output and round-trips", async () => {
   const entry = fc.record({ ref: envelope.map(({ ref }) => ref), envelope: fc.uint8Array() });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(entry), (entries) => {
       const bytes = encodeSnapshot(entries);
       const inOrder = decodeSnapshot(bytes);

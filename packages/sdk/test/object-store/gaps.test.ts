@@ -2,7 +2,7 @@
 
 import { once } from "node:events";
 import { BackendError, type StoreBackend } from "@engenho/sdk";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { assert, expect, onTestFinished, test } from "vitest";
 import { body, failure, settle } from "../backend/support.ts";
 import { namesIn } from "./history.ts";
@@ -127,7 +127,7 @@ test("any loss before a surviving commit is reported, until the objects are put 
     // Counted from the end, where losses are hardest to tell from a shorter log.
     losses: fc.uniqueArray(fc.oneof(fc.nat(6), fc.nat(50)), { minLength: 1, maxLength: 8 }),
   });
-  const property = fc.asyncProperty(log, async ({ count, behind, losses }) => {
+  const property = fc.property(log, async ({ count, behind, losses }) => {
     const bucket = new SimulatedBucket();
     bucket.maxObjectBytes = 65_536;
     const staleAt = Math.max(0, count - behind);

@@ -1,7 +1,7 @@
 /** The bucket is put back to an earlier state while writers are running. */
 
 import { BackendError } from "@engenho/sdk";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { assert, expect, test } from "vitest";
 import { body, failure, settle } from "../backend/support.ts";
 import { namesIn } from "./history.ts";
@@ -65,7 +65,7 @@ test("a write to a store that has been emptied leaves nothing behind", async () 
 test("with busy writers, the store is corrupt or has every write since the restore", async () => {
   let opened = 0;
   const delays = fc.array(fc.nat(4), { minLength: 31, maxLength: 31 });
-  const property = fc.asyncProperty(delays, fc.nat(10), fc.nat(20), async (turns, at, later) => {
+  const property = fc.property(delays, fc.nat(10), fc.nat(20), async (turns, at, later) => {
     const bucket = new SimulatedBucket();
     let count = -Infinity;
     let backup = bucket.objects;

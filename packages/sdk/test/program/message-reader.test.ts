@@ -1,6 +1,6 @@
 /** The reader of a driver program's output, under any chunking and on arbitrary bytes. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { MessageReader } from "../../src/program/message-reader.ts";
 import { ProtocolError } from "../../src/program/protocol-error.ts";
@@ -17,14 +17,14 @@ function readInChunks(bytes: Buffer, sizes: readonly number[], reader = new Mess
 
 const chunkSizes = fc.array(fc.integer({ min: 1, max: 40 }), { minLength: 1 });
 
-test("messages do not depend on how the bytes are split, or on line endings", () => {
+test("messages do not depend on how the bytes are split, or on line endings", async () => {
   const line = fc.tuple(
     fc
       .dictionary(fc.string({ unit: "grapheme" }), fc.jsonValue())
       .map((value) => JSON.stringify(value)),
     fc.constantFrom("\n", "\r\n", "\n\n"),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(line), chunkSizes, (lines, sizes) => {
       const bytes = Buffer.from(lines.flat().join(""));
       expect(readInChunks(bytes, sizes)).toEqual(lines.map(([json]) => JSON.parse(json)));
@@ -32,7 +32,7 @@ test("messages do not depend on how the bytes are split, or on line endings", ()
   );
 });
 
-test("arbitrary bytes give objects or a one-line ProtocolError", () => {
+test("arbitrary bytes give objects or a one-line ProtocolError", async () => {
   const piece = fc.oneof(
     fc.uint8Array({ maxLength: 8 }).map((bytes) => Buffer.from(bytes)),
     fc
@@ -46,7 +46,7 @@ test("arbitrary bytes give objects or a one-line ProtocolError", () => {
       return error instanceof ProtocolError && !/[\n\u001b]/.test(error.message);
     }
   };
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(piece), chunkSizes, (pieces, sizes) =>
       outcomeOf(Buffer.concat(pieces), sizes),
     ),

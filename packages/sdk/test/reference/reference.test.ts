@@ -7,7 +7,7 @@ import {
   referenceKey,
   type ResourceRef,
 } from "@engenho/sdk";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 
 const field = fc
@@ -19,8 +19,8 @@ const reference: fc.Arbitrary<ResourceRef> = fc
     namespace === undefined ? { kind, name } : { kind, name, namespace },
   );
 
-test("every well-formed reference passes, as a copy", () => {
-  fc.assert(
+test("every well-formed reference passes, as a copy", async () => {
+  await fc.assert(
     fc.property(reference, (ref) => {
       const checked = checkReference(ref);
       expect(checked).toEqual(ref);
@@ -55,8 +55,8 @@ describe("order", () => {
   const bytes = (ref: ResourceRef): Buffer =>
     Buffer.from([ref.kind, ref.namespace ?? "", ref.name].join("\0"));
 
-  test("is that of the UTF-8 bytes", () => {
-    fc.assert(
+  test("is that of the UTF-8 bytes", async () => {
+    await fc.assert(
       fc.property(reference, reference, (a, b) => {
         expect(Math.sign(compareReferences(a, b))).toBe(
           Math.sign(Buffer.compare(bytes(a), bytes(b))),
@@ -74,20 +74,20 @@ describe("order", () => {
   });
 });
 
-test("two references have the same key only if they are the same", () => {
-  fc.assert(
+test("two references have the same key only if they are the same", async () => {
+  await fc.assert(
     fc.property(reference, reference, (a, b) => {
       expect(referenceKey(a) === referenceKey(b)).toBe(compareReferences(a, b) === 0);
     }),
   );
 });
 
-test("a reference in a message is on one line and not too long", () => {
+test("a reference in a message is on one line and not too long", async () => {
   expect(formatReference({ kind: "Pod", name: "nginx", namespace: "default" })).toBe(
     "Pod default/nginx",
   );
   expect(formatReference({ kind: "ClusterRole", name: "admin" })).toBe("ClusterRole admin");
-  fc.assert(
+  await fc.assert(
     fc.property(reference, (ref) => {
       const text = formatReference({ ...ref, name: ref.name.repeat(30) });
       expect(text).not.toMatch(/[\p{Cc}\u2028\u2029]/u);

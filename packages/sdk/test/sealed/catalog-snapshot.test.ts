@@ -1,7 +1,7 @@
 /** Catalogs round-trip through a file, and values that would not are rejected. */
 
 import { CatalogSnapshot } from "@engenho/sdk/sealed";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { seal, unseal } from "../../src/codec/sealed-file.ts";
 import { failureOf, kindOf } from "./support.ts";
@@ -65,9 +65,9 @@ const values = fc.letrec<{ value: unknown }>((tie) => ({
 })).value;
 
 describe("round trips", () => {
-  test("of every value and index", () => {
+  test("of every value and index", async () => {
     const indexes = fc.bigInt({ min: 0n, max: 2n ** 64n - 1n });
-    fc.assert(
+    await fc.assert(
       fc.property(values, indexes, (catalog, index) => {
         const bytes = new CatalogSnapshot(catalog, index).encode();
         const back = CatalogSnapshot.decode(bytes);

@@ -6,7 +6,7 @@ import {
   CatalogSnapshotError,
   type CatalogSnapshotErrorKind,
 } from "@engenho/sdk/sealed";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { seal, unseal } from "../../src/codec/sealed-file.ts";
 import { failureOf, kindOf } from "./support.ts";
@@ -93,8 +93,8 @@ describe("properties", () => {
   const payloads = fc.uint8Array({ maxLength: 3_000 });
   const contents = fc.constantFrom("catalog" as const, "backend" as const);
 
-  test("seal and unseal round-trip, also from a view of a larger buffer", () => {
-    fc.assert(
+  test("seal and unseal round-trip, also from a view of a larger buffer", async () => {
+    await fc.assert(
       fc.property(contents, payloads, fc.nat(9), (content, payload, offset) => {
         const file = seal(content, payload);
         const larger = new Uint8Array(offset + file.length + 5);
@@ -105,8 +105,8 @@ describe("properties", () => {
     );
   });
 
-  test("every single-byte change is detected", () => {
-    fc.assert(
+  test("every single-byte change is detected", async () => {
+    await fc.assert(
       fc.property(payloads, fc.nat(), fc.integer({ min: 1, max: 255 }), (payload, at, flip) => {
         const file = seal("catalog", payload);
         const offset = at % file.length;
@@ -116,8 +116,8 @@ describe("properties", () => {
     );
   });
 
-  test("every truncation is detected", () => {
-    fc.assert(
+  test("every truncation is detected", async () => {
+    await fc.assert(
       fc.property(payloads, fc.nat(), (payload, at) => {
         const file = seal("catalog", payload);
         const part = file.subarray(0, at % file.length);

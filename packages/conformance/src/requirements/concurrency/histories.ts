@@ -1,6 +1,6 @@
 /** Concurrency requirements: the results that concurrent clients may get. */
 
-import fc, { type Arbitrary, type Scheduler } from "fast-check";
+import * as fc from "fast-check";
 import { assertProperty } from "../../checks/assert-property.ts";
 import { fail } from "../../checks/assertions.ts";
 import { HistoryRecorder } from "../../checks/history-recorder.ts";
@@ -236,13 +236,13 @@ async function sessionGuaranteesHold(context: Context): Promise<void> {
 
 async function forPrograms(
   { seed, full }: Context,
-  programs: Arbitrary<Program>,
+  programs: fc.Arbitrary<Program>,
   backends: Stage["backends"],
   checkHistory: (history: readonly Operation[]) => void,
 ): Promise<void> {
   let run = 0;
   const numRuns = full ? 150 : 20;
-  await assertProperty<[Program, Scheduler]>(
+  await assertProperty<[Program, fc.Scheduler]>(
     [programs, fc.scheduler()],
     async (program, scheduler) => {
       const recorder = new HistoryRecorder();

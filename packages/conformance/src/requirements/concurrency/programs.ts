@@ -1,6 +1,6 @@
 /** Random programs for concurrent clients, run in a random interleaving. */
 
-import fc, { type Arbitrary, type Scheduler } from "fast-check";
+import * as fc from "fast-check";
 import type { ResourceRef, Revision, StoreBackend } from "@engenho/sdk";
 import type { HistoryRecorder } from "../../checks/history-recorder.ts";
 import { fixturesOf } from "../../checks/fixtures/fixtures.ts";
@@ -19,7 +19,7 @@ type Group = readonly Call[];
 /** Lanes that run independently. Each lane is a sequence of groups. */
 export type Program = readonly (readonly Group[])[];
 
-function laneOf(kinds: readonly Call["do"][]): Arbitrary<readonly Group[]> {
+function laneOf(kinds: readonly Call["do"][]): fc.Arbitrary<readonly Group[]> {
   const call = fc.record({
     do: fc.constantFrom(...kinds),
     on: fc.constantFrom<Call["on"][]>(0, 0, 0, 1),
@@ -30,13 +30,13 @@ function laneOf(kinds: readonly Call["do"][]): Arbitrary<readonly Group[]> {
 }
 
 /** Up to three lanes of arbitrary calls. */
-export const anyProgram: Arbitrary<Program> = fc.array(
+export const anyProgram: fc.Arbitrary<Program> = fc.array(
   laneOf(["apply", "apply", "create", "replace", "get", "get", "get", "delete", "deleteOver"]),
   { minLength: 1, maxLength: 3 },
 );
 
 /** One lane that writes and two that mostly read, so that clients see a sequence of states. */
-export const readingProgram: Arbitrary<Program> = fc.tuple(
+export const readingProgram: fc.Arbitrary<Program> = fc.tuple(
   laneOf(["apply", "apply", "replace", "delete"]),
   laneOf(["get", "get", "get", "get", "apply"]),
   laneOf(["get", "get", "get", "get", "delete"]),
@@ -59,7 +59,7 @@ export function freshRefs(backend: StoreBackend, run: number): readonly [Resourc
 /** Runs every lane to completion, in the order that the scheduler picks. */
 export async function runProgram(
   program: Program,
-  scheduler: Scheduler,
+  scheduler: fc.Scheduler,
   stage: Stage,
 ): Promise<void> {
   const runLane = async (groups: readonly Group[], lane: number): Promise<void> => {

@@ -1,6 +1,6 @@
 /** CORE-030 to CORE-037: references. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { assertEqual, assertReference, fail } from "../../checks/assertions.ts";
 import { staysInside } from "../../checks/fixtures/stays-inside.ts";
 import { weirdNames } from "../../checks/fixtures/weird-names.ts";
@@ -119,13 +119,13 @@ const field = fc
   )
   .filter(staysInside);
 
-function arbitraryReferences(context: Context): Promise<void> {
+async function arbitraryReferences(context: Context): Promise<void> {
   const reference = fc.record(
     { kind: field, name: field, namespace: field },
     { requiredKeys: ["kind", "name"], noNullPrototype: true },
   );
   const refs = unique(
-    fc.sample(reference, { seed: context.seed, numRuns: context.full ? 300 : 60 }),
+    await fc.sample(reference, { seed: context.seed, numRuns: context.full ? 300 : 60 }),
   );
   return scenario(
     applyOrDelete({

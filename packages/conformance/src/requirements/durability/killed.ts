@@ -1,6 +1,6 @@
 /** Durability requirements about processes that are killed while writing. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { StoreBackend } from "@engenho/sdk";
 import { assertResolves } from "../../checks/assertions.ts";
 import { fixturesOf } from "../../checks/fixtures/fixtures.ts";
@@ -51,7 +51,7 @@ async function writersAreKilled(context: Context): Promise<void> {
   let store: Instance = context;
   let before: State = new Map();
   let late: readonly OwnWrite[] = [];
-  for (const [round, end] of fc.sample(point, { seed, numRuns }).entries()) {
+  for (const [round, end] of (await fc.sample(point, { seed, numRuns })).entries()) {
     const writes = Array.from({ length: clients }, (_, client) => ownWrites(client, round, before));
     const { acknowledged, open } = await store.killed(scriptOf(store.backend, writes, end));
     const count = acknowledged.reduce((sum, each) => sum + each, 0);

@@ -1,7 +1,7 @@
 /** Compares the cache with a model: a Map that is sorted on demand. */
 
 import { compareReferences, type ResourceRef, type Revision } from "@engenho/sdk";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Entry } from "../../../src/backend/cache/entry.ts";
 import { systemClock } from "../../../src/backend/async/clock.ts";
@@ -50,7 +50,7 @@ const steps = fc.oneof(
 test("matches the model after any operations, and returned lists never change", async () => {
   const turns = TimeSlices.of(systemClock);
   await fc.assert(
-    fc.asyncProperty(fc.array(steps, { maxLength: 25 }), async (program) => {
+    fc.property(fc.array(steps, { maxLength: 25 }), async (program) => {
       const cache = new EntryCache();
       const model = new Map<string, Entry>();
       const inOrder = (): Entry[] =>

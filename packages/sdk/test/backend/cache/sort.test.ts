@@ -1,6 +1,6 @@
 /** Compares the pausing sort with the built-in one. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { atOnce } from "../../../src/codec/steps.ts";
 import { sortSteps } from "../../../src/backend/cache/sort.ts";
@@ -12,8 +12,8 @@ interface Item {
 
 const byKey = (a: Item, b: Item): number => a.key - b.key;
 
-test("is stable and matches the built-in sort, with or without merging", () => {
-  fc.assert(
+test("is stable and matches the built-in sort, with or without merging", async () => {
+  await fc.assert(
     fc.property(
       fc.constantFrom(0, 1, 4_096, 4_097, 20_000),
       fc.integer({ min: 1, max: 30_000 }),

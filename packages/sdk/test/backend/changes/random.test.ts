@@ -4,7 +4,7 @@
  */
 
 import { type Clock, createBackend, type StoreBackend, type WatchEvent } from "@engenho/sdk";
-import fc, { type Scheduler, type SchedulerAct } from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { body, ref } from "../support.ts";
 import { SharedSystem, SystemDriver } from "./shared-system.ts";
@@ -37,7 +37,7 @@ const program = fc.record({
   clients: fc.array(fc.array(call, { minLength: 1, maxLength: 6 }), { minLength: 2, maxLength: 4 }),
   outside: fc.array(act, { maxLength: 6 }),
   /** Which steps of the drivers fail. */
-  faultPoints: fc.infiniteStream(fc.nat(24)),
+  faultPoints: fc.iterator(fc.nat(24), { minLength: Infinity }),
   hasSync: fc.boolean(),
   hasSyncResource: fc.boolean(),
   returnsPrevious: fc.boolean(),
@@ -53,7 +53,7 @@ test(
   "the history explains every answer and every watch",
   async () => {
     await fc.assert(
-      fc.asyncProperty(program, fc.scheduler(), (given, scheduler) =>
+      fc.property(program, fc.scheduler(), (given, scheduler) =>
         scheduler.waitFor(run(given, scheduler), limitSteps()),
       ),
       { numRuns: isThorough ? 5_000 : 200 },
@@ -63,7 +63,7 @@ test(
 );
 
 /** The scheduler never yields to a timer, so no timeout would end a case that retries for ever. */
-function limitSteps(): SchedulerAct {
+function limitSteps(): fc.SchedulerAct {
   let left = 10_000;
   return async (step) => {
     if (left-- === 0) throw new Error("the case does not end");
@@ -72,7 +72,7 @@ function limitSteps(): SchedulerAct {
 }
 
 /** Pauses end when the scheduler picks them, and timeouts never expire. */
-function clockOf(scheduler: Scheduler): Clock {
+function clockOf(scheduler: fc.Scheduler): Clock {
   return {
     now: () => 0,
     setTimeout: (end, ms) => {
@@ -83,7 +83,7 @@ function clockOf(scheduler: Scheduler): Clock {
   };
 }
 
-async function run(given: Program, scheduler: Scheduler): Promise<void> {
+async function run(given: Program, scheduler: fc.Scheduler): Promise<void> {
   const system = new SharedSystem();
   const newDriver = (): SystemDriver =>
     // Without sync, a gap during the catch-up makes the SDK publish the next load unchecked.
@@ -130,7 +130,7 @@ async function run(given: Program, scheduler: Scheduler): Promise<void> {
 async function closeInBetween(
   backend: StoreBackend,
   driver: SystemDriver,
-  scheduler: Scheduler,
+  scheduler: fc.Scheduler,
 ): Promise<void> {
   for (const step of ["soon", "later"]) await scheduler.schedule(Promise.resolve(), step);
   await backend.close();
@@ -142,7 +142,7 @@ async function runClient(
   backend: StoreBackend,
   system: SharedSystem,
   calls: readonly Call[],
-  scheduler: Scheduler,
+  scheduler: fc.Scheduler,
 ): Promise<CallRecord[]> {
   const records: CallRecord[] = [];
   const revisions = new Map<string, string>();
@@ -160,7 +160,7 @@ async function runClient(
 async function runOutside(
   { outside }: Program,
   system: SharedSystem,
-  scheduler: Scheduler,
+  scheduler: fc.Scheduler,
 ): Promise<void> {
   for (const each of outside) {
     await scheduler.schedule(Promise.resolve(), each.act);
@@ -179,12 +179,16 @@ async function runOutside(
 }
 
 /** Every driver step waits for the scheduler, and some fail. */
-function injectFaults(driver: SystemDriver, { faultPoints }: Program, scheduler: Scheduler): void {
+function injectFaults(
+  driver: SystemDriver,
+  { faultPoints }: Program,
+  scheduler: fc.Scheduler,
+): void {
   driver.at = async (stage) => {
     await scheduler.schedule(Promise.resolve(), stage);
     if (faultPoints.next().value === 0) throw new Error(`trouble: ${stage}`);
   };
-  driver.isSlow = () => faultPoints.next().value < 3;
+  driver.isSlow = () => (faultPoints.next().value as number) < 3;
 }
 
 /**
@@ -211,7 +215,7 @@ function faultsOf(
 async function settled(
   backend: StoreBackend,
   system: SharedSystem,
-  scheduler: Scheduler,
+  scheduler: fc.Scheduler,
 ): Promise<void> {
   const position = String(system.head);
   while ((backend.diagnostics()["feed"] as { position: string }).position !== position)

@@ -1,7 +1,7 @@
 /** A restore copies the snapshot into buffers of bounded size. */
 
 import { createBackend, createInMemoryBackend, encodeEnvelope, encodeSnapshot } from "@engenho/sdk";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { splitSnapshot } from "../../../src/codec/split-snapshot.ts";
 import { MapDriver } from "../map-driver.ts";
@@ -15,7 +15,7 @@ const entriesOf = (sizes: readonly number[]) =>
 
 test("a restore uses the bytes as of the call, in buffers of bounded size", async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(fc.nat(70_000), { maxLength: 30, size: "max" }),
       fc.nat(100),
       async (sizes, offset) => {

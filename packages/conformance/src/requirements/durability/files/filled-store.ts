@@ -1,8 +1,8 @@
 /** Fills a store for the tests of its files, and makes sure that its data is in those files. */
 
-import fc from "fast-check";
 import { assertResolves, fail, violate } from "../../../checks/assertions.ts";
 import { leastBodyBytes } from "../../../checks/fixtures/fixtures.ts";
+import { Random } from "../../../checks/scenarios/random.ts";
 import { isWaived } from "../../../checks/waived-rules.ts";
 import { isQuick } from "../../../stores/check-settings.ts";
 import type { Context, Store } from "../../../stores/context.ts";
@@ -27,8 +27,8 @@ const elsewhere = "the store's data is not in files that the suite gave it";
 export function longValue({ seed, capabilities }: Context, number: number): string {
   const length = Math.min(16_000, (capabilities.maxBodyBytes - leastBodyBytes) / 2);
   const count = Math.max(2, Math.floor(length / 8));
-  const arrays = fc.noBias(fc.array(fc.nat(), { minLength: count, maxLength: count }));
-  const words = fc.sample(arrays, { seed: seed + number, numRuns: 1 }).flat();
+  const random = new Random(seed + number);
+  const words = Array.from({ length: count }, () => random.below(2 ** 31));
   return `v${words.map((word) => word.toString(16).padStart(8, "0")).join("")}`;
 }
 
