@@ -3,11 +3,10 @@
  */
 
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
-import { existsSync, renameSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { delimiter, dirname, join } from "node:path";
+import { delimiter, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, inject, test } from "vitest";
-import { npmInstall } from "../../tools/run/npm-install.mjs";
 import { PREVIOUS_NODE } from "../../tools/run/platform.mjs";
 import { runCommand } from "../run-command.ts";
 import { previousNode } from "./previous-node.ts";
@@ -49,7 +48,7 @@ test("its types are right for a strict user without the sources", async () => {
   expect(code, output).toBe(0);
 });
 
-test("a store binds to a tracing channel with the oldest and the newest @types/node", async () => {
+test("a store binds to a tracing channel", async () => {
   const source = `import { AsyncLocalStorage } from "node:async_hooks";
 import { backendChannels } from "@engenho/sdk/tracing";
 export const exported = backendChannels.get;
@@ -59,20 +58,14 @@ backendChannels.get.start.bindStore(storage, ({ verb }) => verb);
 backendChannels.get.start.bindStore(storage, ({ absent }) => absent);
 `;
   await writeFile(join(project, "traced.ts"), source);
-  const oldest = join(project, "oldest/node_modules");
-  npmInstall({ dependencies: { "@types/node": "22.20.8" } }, dirname(oldest), (installed) =>
-    renameSync(installed, oldest),
-  );
   const args = ["--noEmit", "--strict", "--module", "nodenext", "--target", "es2024"];
-  for (const root of [oldest, modules]) {
-    const types = ["--types", "node", "--typeRoots", join(root, "@types")];
-    const { code, output } = await runCommand(
-      "tsc",
-      [...args, ...types, "--declaration", "traced.ts"],
-      project,
-    );
-    expect(code, output).toBe(0);
-  }
+  const types = ["--types", "node", "--typeRoots", join(modules, "@types")];
+  const { code, output } = await runCommand(
+    "tsc",
+    [...args, ...types, "--declaration", "traced.ts"],
+    project,
+  );
+  expect(code, output).toBe(0);
 });
 
 test("the SDK's types need neither @types/node nor a newer lib", async () => {

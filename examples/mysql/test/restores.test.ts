@@ -44,7 +44,7 @@ for (const { name, plugin, server } of systems) {
       };
     }
 
-    /** An SDK without dialects writes only the random part of a commit id. */
+    /** Leaves only the random part of the commit id, as in old data and after the error's advice. */
     const dropCount = (store: string): Promise<unknown> =>
       sql(
         `UPDATE engenho_sql_stores SET commit_id = SUBSTR(commit_id, 1, 24) WHERE ${rowsOf(store)}`,
@@ -110,6 +110,16 @@ for (const { name, plugin, server } of systems) {
     test("without a count, a handle finds late entries after a conflict", async () => {
       await using store = await openTooEarly("conflicted");
       await expect(put(store, "a", "again")).resolves.toMatchObject({ operation: "replaced" });
+    });
+
+    test("a write restores the count each time that it was dropped", async () => {
+      await using store = await open("recounted&poll=1h");
+      for (const id of ["a", "b"]) {
+        await dropCount("recounted");
+        await put(store, id);
+      }
+      await sql(`DELETE FROM engenho_sql_entries WHERE ${rowsOf("recounted")} AND ref LIKE '%/a'`);
+      await expect(open("recounted")).rejects.toThrow(/only 1 of the store's 2 entries/);
     });
 
     test("the error's statement accepts a deletion in SQL, and the count then returns", async () => {

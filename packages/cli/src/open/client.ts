@@ -79,7 +79,7 @@ function warnOfDamage(terminal: Terminal, { damaged }: Diagnostics): void {
 async function serverClient(address: string, terminal: Terminal, mode: OpenMode): Promise<Client> {
   const fetch = await connectToServer(address, terminal.environment);
   const served = await readServedStore(fetch).catch((error: unknown) => {
-    // An older server has only the Kubernetes API, which is enough here.
+    // Another server, such as `kubectl proxy`, has only the Kubernetes API, which is enough here.
     if (!BackendError.is(error, "unsupported")) throw error;
   });
   if (served?.isEtcdFace === true) {

@@ -51,7 +51,7 @@ export async function readServedStore(fetch: KubeApi["fetch"]): Promise<ServedSt
   });
   const description = answer as Description | undefined;
   if (description?.diagnostics === undefined) {
-    const reason = "the server is not engenho serve, or is too old to be read through its URL";
+    const reason = "the server is not engenho serve, so it cannot be read through its URL";
     throw new BackendError("unsupported", reason);
   }
   const live: StoreReader["live"] = async ({ kind, name, namespace }) => {

@@ -39,22 +39,17 @@ async function abandonedState(face: FaceContext): Promise<State | undefined> {
   let beats = 0;
   // Reads are counted, and no clocks compared, so a pause of this process does not count.
   let quietReads = 0;
-  while (hasHeartbeats(seen) && quietReads * readEveryMs < abandonedAfterMs) {
+  while (seen?.owner !== undefined && quietReads * readEveryMs < abandonedAfterMs) {
     if (beats > maxLastBeats) {
       const reason = `another etcd face is serving ${store.name}: stop that one first, or start this one as a standby with --standby`;
       throw new BackendError("locked", reason, { backend: store.name, verb: "open" });
     }
     await new Promise<void>((resolve) => clock.setTimeout(resolve, readEveryMs));
-    const last = seen;
+    const last: State = seen;
     seen = await state.read();
-    const hasAdvanced = seen?.revision !== last?.revision;
+    const hasAdvanced = seen?.revision !== last.revision;
     quietReads = hasAdvanced ? 0 : quietReads + 1;
     if (hasAdvanced) beats++;
   }
   return seen;
-}
-
-/** False after a clean stop, and for an older release. */
-function hasHeartbeats(seen: State | undefined): boolean {
-  return seen?.owner !== undefined && seen.beat !== undefined;
 }

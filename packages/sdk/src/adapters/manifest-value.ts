@@ -19,11 +19,7 @@ export class DecimalNumber {
   /** Makes `instanceof DecimalNumber` true for numbers from another copy of this package. */
   static [Symbol.hasInstance](value: unknown): boolean {
     if (this !== DecimalNumber) return Function.prototype[Symbol.hasInstance].call(this, value);
-    if (typeof value !== "object" || value === null || !("text" in value)) return false;
-    // Earlier releases do not set the mark.
-    return (
-      decimalNumber in value || Object.getPrototypeOf(value)?.constructor?.name === "DecimalNumber"
-    );
+    return typeof value === "object" && value !== null && "text" in value && decimalNumber in value;
   }
 }
 

@@ -38,8 +38,7 @@ export class ForeignObjectError extends BackendError {
   static override [Symbol.hasInstance](value: unknown): boolean {
     if (inheritsFrom(value, this)) return true;
     if (this !== ForeignObjectError || !BackendError.is(value, "conflict")) return false;
-    // Earlier releases do not set the mark.
-    return foreignObject in value || value.constructor.name === "ForeignObjectError";
+    return foreignObject in value;
   }
 }
 

@@ -1,7 +1,7 @@
 /**
  * Reports a result of an author's code that the SDK cannot use. Plugins often run without a type
- * check. A result is checked where it is used, and only for what that use needs, because released
- * drivers may return more loosely than their types allow.
+ * check. A result is checked where it is used, and only for what that use needs, so that a driver
+ * is not refused for a value that nothing reads.
  */
 
 import { BackendError } from "../contract/index.ts";

@@ -4,8 +4,8 @@ import { invalidAddress } from "./invalid-address.ts";
 import { parameter, type ParameterType } from "./parameter-types.ts";
 
 /**
- * `adopt=$ADOPT` with an unset variable must not turn a protection off. Other switches still read
- * an empty value as true, because existing addresses may rely on that.
+ * `adopt=$ADOPT` with an unset variable must not turn a protection off. Other switches read an
+ * empty value as true, like a name without a value.
  */
 const emptySwitches: ReadonlySet<string> = new Set(["adopt=", "allowPublicKeyRetrieval="]);
 

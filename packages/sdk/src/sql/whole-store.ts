@@ -13,9 +13,6 @@ import type { Session } from "./session.ts";
 /** A count reads the whole store, so the pause before the next one doubles each time. */
 const firstPauseMs = 2_000;
 
-/** How often a handle supplies the count that an earlier release keeps dropping from the head. */
-const recountEveryMs = 60_000;
-
 /** What the last load has found. */
 interface Loaded {
   readonly position: Position;
@@ -28,7 +25,6 @@ export class WholeStore {
   #loaded: Loaded | undefined;
   #pauseMs = firstPauseMs;
   #nextCheckAt = Infinity;
-  #nextRecountAt = 0;
 
   constructor(store: Store) {
     this.#store = store;
@@ -85,12 +81,13 @@ export class WholeStore {
     this.#pauseMs = firstPauseMs;
   }
 
-  /** Returns the number of entries at a locked head, or undefined if it stays unknown for now. */
+  /**
+   * Returns the number of entries at a locked head, and counts them if the head has no count. It
+   * returns undefined for such a head before the first load.
+   */
   async entriesAt(session: Session, head: LogHead): Promise<number | undefined> {
     const recorded = entryCountOf(head.commitId);
     if (recorded !== undefined || this.#loaded === undefined) return recorded;
-    if (performance.now() < this.#nextRecountAt) return undefined;
-    this.#nextRecountAt = performance.now() + recountEveryMs;
     return (await this.#count(session, this.#loaded)).total;
   }
 

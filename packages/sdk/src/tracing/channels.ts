@@ -9,12 +9,6 @@ import {
 import type { TracedVerb, VerbContext, WatchEndMessage, WatchEventMessage } from "./messages.ts";
 
 /**
- * Whether the installed `@types/node` has the context as its first type parameter, as 26 does.
- * @inline
- */
-type IsContextFirst = Parameters<Channel<true, false>["runStores"]>[0];
-
-/**
  * One TracingChannel per verb, plus one for `close`. For example, `backendChannels.apply` consists
  * of `tracing:engenho.apply:start`, `:end`, `:asyncStart`, `:asyncEnd` and `:error`. All copies of
  * this package in a process share them.
@@ -28,25 +22,17 @@ type IsContextFirst = Parameters<Channel<true, false>["runStores"]>[0];
  *   console.log((message as VerbContext).operation),
  * );
  */
-export const backendChannels: Readonly<
-  Record<
-    TracedVerb,
-    // With an alias here, a program that exports a channel could not emit its declarations.
-    TracingChannel<
-      IsContextFirst extends true ? VerbContext : unknown,
-      IsContextFirst extends true ? unknown : VerbContext
-    >
-  >
-> = Object.freeze({
-  apply: verbChannel("apply"),
-  get: verbChannel("get"),
-  list: verbChannel("list"),
-  delete: verbChannel("delete"),
-  watch: verbChannel("watch"),
-  snapshot: verbChannel("snapshot"),
-  restore: verbChannel("restore"),
-  close: verbChannel("close"),
-});
+export const backendChannels: Readonly<Record<TracedVerb, TracingChannel<VerbContext, unknown>>> =
+  Object.freeze({
+    apply: verbChannel("apply"),
+    get: verbChannel("get"),
+    list: verbChannel("list"),
+    delete: verbChannel("delete"),
+    watch: verbChannel("watch"),
+    snapshot: verbChannel("snapshot"),
+    restore: verbChannel("restore"),
+    close: verbChannel("close"),
+  });
 
 /** A Channel whose messages have a type. */
 export interface WatchChannel<Message> extends Pick<Channel, "name" | "hasSubscribers"> {

@@ -40,7 +40,7 @@ test("another backend's capabilities can be passed on, and are copied", async ()
   expect(Object.isFrozen(kinds)).toBe(false);
 });
 
-test("a field that the contract does not define is kept, as in earlier releases", async () => {
+test("a field that the contract does not define is kept, for a later copy of the SDK", async () => {
   const capabilities = { durability: "none", region: "eu" } as const;
   await using store = await createInMemoryBackend({ capabilities });
   expect(store.capabilities).toMatchObject({ region: "eu" });

@@ -48,11 +48,6 @@ test("a subclass from another copy is recognised, and our own subclasses stay di
   expect(new StoreFailedError("a") instanceof OurFailure).toBe(false);
 });
 
-test("a ForeignObjectError from an earlier release, which has no mark, is recognised", () => {
-  const released = { ForeignObjectError: class extends other.BackendError {} };
-  expect(new released.ForeignObjectError("conflict", "a") instanceof ForeignObjectError).toBe(true);
-});
-
 test("a StoreFailedError from another copy fails the store", async () => {
   const driver = new MapDriver();
   driver.before = () => Promise.reject(new other.StoreFailedError("fsync failed"));

@@ -80,7 +80,7 @@ test("an error keeps its type whether or not it has the code", () => {
   if (BackendError.is(error, "timeout")) expectTypeOf(error.code).toEqualTypeOf<ErrorCode>();
 });
 
-test("a test for a code narrows a union and `any`, as released programs expect", () => {
+test("a test for a code narrows a union and `any`", () => {
   const result = "found" as string | BackendError;
   expect(BackendError.is(result, "not_found") ? 0 : result.length).toBe(5);
   const untyped = JSON.parse("null");
