@@ -19,7 +19,7 @@ const namesByFolder: Readonly<Record<string, readonly string[]>> = {
   "tests/programs": ["**/*"],
   "tests/repository": ["!(patterns)"],
   "packages/backend-kube/test": ["!(read-object)"],
-  "packages/backend-raft/test": ["!(etcd-error|layout|options)", "faults/*"],
+  "packages/backend-raft/test": ["!(etcd-error|layout|member-driver|options)", "faults/*"],
   "packages/backend-systemd/test": ["!(pod-spec)"],
 
   "packages/sdk/test": [

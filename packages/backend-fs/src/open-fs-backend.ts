@@ -13,7 +13,7 @@ import type { FsBackendOptions } from "./options.ts";
 import { openRoot } from "./open-root.ts";
 import type { Disk } from "./disk.ts";
 import { defaultDurability, type PromisedDurability } from "./evidence/admission.ts";
-import { ExternalDriver } from "./external/external-driver.ts";
+import { withExternalWrites } from "./external/external-driver.ts";
 import { notify } from "./notify.ts";
 
 const name = "filesystem";
@@ -74,7 +74,7 @@ export async function openFsBackend(options: FsBackendOptions, disk: Disk): Prom
     };
     const { driver, tree } = await openRoot(root, rootOptions, disk);
     const backend = await createBackend(
-      rescanMs === undefined ? driver : new ExternalDriver(driver, tree, rescanMs),
+      rescanMs === undefined ? driver : withExternalWrites(driver, tree, rescanMs),
       {
         name,
         defaultNamespace: options.defaultNamespace,

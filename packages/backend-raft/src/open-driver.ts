@@ -1,8 +1,7 @@
 /** Creates a backend from an etcd driver. */
 
-import { createBackend, type StoreBackend } from "@engenho/sdk";
+import { createBackend, type Driver, type StoreBackend } from "@engenho/sdk";
 import { silenceLimitMs } from "./etcd/silent-socket.ts";
-import type { MemberDriver } from "./member/member-driver.ts";
 import type { RaftDriver } from "./raft-driver.ts";
 import type { RaftStoreOptions } from "./raft-options.ts";
 
@@ -12,9 +11,14 @@ export const backendName = "etcd-raft";
 /** etcd accepts 1.5 MiB in a request, which must also hold the envelope and its key. */
 const MAX_BODY_BYTES = 1_500 * 1024;
 
+/** A `RaftDriver`, or a wrapper around one. */
+export type EtcdDriver = Driver &
+  Required<Pick<Driver, "replaceAll" | "changes" | "sync" | "diagnostics">> &
+  Pick<RaftDriver, "loadAt">;
+
 /** Creates the backend. If that fails, the driver is closed. */
 export function openDriver(
-  driver: RaftDriver | MemberDriver,
+  driver: EtcdDriver,
   { reads = "linearizable", adapters = [], defaultNamespace, timeoutMs = 0 }: RaftStoreOptions,
 ): Promise<StoreBackend> {
   return createBackend(driver, {

@@ -11,7 +11,7 @@ import { checkProgram, checkVersion } from "./member/etcd-program.ts";
 import { lockDirectory } from "./member/lock-directory.ts";
 import { followMembers } from "./member/follow-members.ts";
 import { LogFile } from "./member/log-file.ts";
-import { MemberDriver } from "./member/member-driver.ts";
+import { withMember } from "./member/member-driver.ts";
 import { writeMember } from "./member/member-file.ts";
 import { Member, type RaftMemberStatus } from "./member/member.ts";
 import { checkMemberOptions, planMember } from "./member/plan-member.ts";
@@ -64,7 +64,7 @@ export async function openRaftMember(options: RaftMemberOptions): Promise<RaftMe
     await writeMember(logDir, { ...record, joined: true });
     const { clientUrl } = record;
     const client = new EtcdClient({ ...options, endpoints: [clientUrl], timeoutMs });
-    const driver = new MemberDriver(new RaftDriver(client, layout), member, end);
+    const driver = withMember(new RaftDriver(client, layout), member, end);
     const running = member;
     const handle = { status: () => running.status, logTail: () => log.tail() };
     const store = Object.assign(await openDriver(driver, options), { member: handle });

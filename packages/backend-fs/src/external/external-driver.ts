@@ -5,15 +5,17 @@
 
 import type {
   Driver,
+  Expected,
   FeedEvent,
   LoadedStore,
   Position,
+  RemoveOptions,
   ResourceRef,
-  Revision,
   StoreChange,
   StoredEntry,
   Written,
 } from "@engenho/sdk";
+import { copyDriver } from "@engenho/sdk/internal";
 import type { DurableTree } from "../durable-tree.ts";
 import type { FsDriver } from "../fs-driver.ts";
 import { timeOf } from "../revision-clock.ts";
@@ -24,20 +26,25 @@ import { type ScanReport, TreeScanner } from "./tree-scanner.ts";
 /**
  * Wraps the directory driver with a change stream. The stream carries both this handle's completed
  * writes and the external changes that the scanner finds.
+ *
+ * @param rescanMs The interval between full scans, which run regardless of inotify events.
  */
-export class ExternalDriver implements Driver {
-  readonly maxConcurrentWrites: number;
-  readonly #inner: FsDriver;
+export function withExternalWrites(inner: FsDriver, tree: DurableTree, rescanMs: number): Driver {
+  return { ...copyDriver(inner), ...copyDriver(new ExternalDriver(inner, tree, rescanMs)) };
+}
+
+/** The methods that differ from the directory driver's. */
+class ExternalDriver implements Driver {
+  /** Also a `Driver`, so that it can be given the arguments that it does not declare. */
+  readonly #inner: FsDriver & Driver;
   readonly #known: KnownFiles;
   readonly #queue = new EventQueue();
   readonly #scanner: TreeScanner;
   /** Set when the scanner found a change that needs a full reload. */
   #isLost = false;
 
-  /** @param rescanMs The interval between full scans, which run regardless of inotify events. */
   constructor(inner: FsDriver, tree: DurableTree, rescanMs: number) {
     this.#inner = inner;
-    this.maxConcurrentWrites = inner.maxConcurrentWrites;
     this.#known = new KnownFiles(tree.root, inner.index);
     this.#scanner = new TreeScanner(tree, this.#known, rescanMs, (report) =>
       this.#onScanReport(report),
@@ -64,14 +71,10 @@ export class ExternalDriver implements Driver {
     return this.#queue.after(from, signal);
   }
 
-  mintRevision(envelope: Uint8Array): Revision {
-    return this.#inner.mintRevision(envelope);
-  }
-
-  put(entry: StoredEntry): Promise<Written> {
+  put(entry: StoredEntry, expected: Expected, signal: AbortSignal | undefined): Promise<Written> {
     const { ref, envelope, revision } = entry;
     return this.#writing(ref, async (paths) => {
-      await this.#inner.put(entry);
+      await this.#inner.put(entry, expected, signal);
       for (const path of paths) this.#known.delete(path);
       this.#known.set(this.#pathOf(ref), ref, {
         modified: timeOf(revision),
@@ -81,16 +84,17 @@ export class ExternalDriver implements Driver {
     });
   }
 
-  remove(ref: ResourceRef): Promise<Written> {
+  remove(
+    ref: ResourceRef,
+    expected: Expected,
+    signal: AbortSignal | undefined,
+    options?: RemoveOptions,
+  ): Promise<Written> {
     return this.#writing(ref, async (paths) => {
-      await this.#inner.remove(ref);
+      await this.#inner.remove(ref, expected, signal, options);
       for (const path of paths) this.#known.delete(path);
       return [{ type: "remove", ref }];
     });
-  }
-
-  confirm(entry: StoredEntry): Promise<void> {
-    return this.#inner.confirm(entry);
   }
 
   async replaceAll(entries: readonly StoredEntry[]): Promise<Written> {

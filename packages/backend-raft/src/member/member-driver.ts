@@ -3,77 +3,41 @@
  * member on close.
  */
 
-import {
-  BackendError,
-  type Driver,
-  type Expected,
-  type FeedEvent,
-  type LoadedStore,
-  type Position,
-  type ResourceRef,
-  type StoredEntry,
-  type Written,
-} from "@engenho/sdk";
-import type { RaftDriver } from "../raft-driver.ts";
+import { BackendError, type FeedEvent } from "@engenho/sdk";
+import { copyDriver } from "@engenho/sdk/internal";
+import type { EtcdDriver } from "../open-driver.ts";
 import type { Member } from "./member.ts";
 
-/** Delegates every operation to the etcd driver. */
-export class MemberDriver implements Driver {
-  readonly #inner: RaftDriver;
-  readonly #member: Member;
-  readonly #end: () => Promise<void>;
-
-  /** @param end Stops the member and releases its directory. */
-  constructor(inner: RaftDriver, member: Member, end: () => Promise<void>) {
-    this.#inner = inner;
-    this.#member = member;
-    this.#end = end;
-  }
-
-  load(signal?: AbortSignal): Promise<LoadedStore> {
-    return explained(this.#inner.load(signal), this.#member);
-  }
-
-  put(entry: StoredEntry, expected: Expected): Promise<Written> {
-    return explained(this.#inner.put(entry, expected), this.#member);
-  }
-
-  remove(ref: ResourceRef, expected: Expected): Promise<Written> {
-    return explained(this.#inner.remove(ref, expected), this.#member);
-  }
-
-  replaceAll(entries: readonly StoredEntry[]): Promise<Written> {
-    return explained(this.#inner.replaceAll(entries), this.#member);
-  }
-
-  async changes(from: Position, signal: AbortSignal): Promise<AsyncIterable<FeedEvent>> {
-    const events = await explained(this.#inner.changes(from, signal), this.#member);
-    return explainedEvents(events, this.#member);
-  }
-
-  sync(): Promise<Position> {
-    return explained(this.#inner.sync(), this.#member);
-  }
-
-  async close(): Promise<void> {
-    try {
-      await this.#inner.close();
-    } finally {
-      await this.#end();
-    }
-  }
-
-  loadAt(
-    kind: string,
-    position: Position,
-    signal: AbortSignal | undefined,
-  ): Promise<readonly StoredEntry[] | undefined> {
-    return this.#inner.loadAt(kind, position, signal);
-  }
-
-  diagnostics(): Readonly<Record<string, unknown>> {
-    return { ...this.#inner.diagnostics(), member: this.#member.status };
-  }
+/**
+ * Returns the etcd driver for use with a local member.
+ *
+ * @param end Stops the member and releases its directory.
+ */
+export function withMember(
+  inner: EtcdDriver,
+  member: Member,
+  end: () => Promise<void>,
+): EtcdDriver {
+  return {
+    ...copyDriver(inner),
+    load: (signal) => explained(inner.load(signal), member),
+    put: (entry, expected, signal) => explained(inner.put(entry, expected, signal), member),
+    remove: (ref, expected, signal, options) =>
+      explained(inner.remove(ref, expected, signal, options), member),
+    replaceAll: (entries) => explained(inner.replaceAll(entries), member),
+    changes: async (from, signal) =>
+      explainedEvents(await explained(inner.changes(from, signal), member), member),
+    sync: (signal) => explained(inner.sync(signal), member),
+    async close() {
+      try {
+        await inner.close();
+      } finally {
+        await end();
+      }
+    },
+    loadAt: (kind, position, signal) => inner.loadAt(kind, position, signal),
+    diagnostics: () => ({ ...inner.diagnostics(), member: member.status }),
+  };
 }
 
 async function explained<T>(answer: Promise<T>, member: Member): Promise<T> {
