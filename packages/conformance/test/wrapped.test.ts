@@ -4,10 +4,17 @@
  */
 
 import { followVerbs, followWatches, traceBackend } from "@engenho/sdk/tracing";
-import { createInMemoryBackend, wrapBackend } from "@engenho/sdk";
+import { createInMemoryBackend, plugin, wrapBackend } from "@engenho/sdk";
 import { describe, expect, test, vi } from "vitest";
 import { diskStore } from "../mutants/subjects/disk-store.ts";
-import { type BackendWrapper, requirements, type Subject, wrapSubject } from "../src/index.ts";
+import {
+  type BackendWrapper,
+  pluginSubject,
+  requirements,
+  type Subject,
+  wrapSubject,
+} from "../src/index.ts";
+import { addressMark } from "../src/stores/store-notes.ts";
 import inMemory from "../subjects/in-memory.ts";
 import { durableMemory } from "./support/durable-memory.ts";
 import { fakeBackend, fakeSubject, runAll, runOne } from "./support/fake-backend.ts";
@@ -157,6 +164,12 @@ describe("wrapSubject", () => {
     const subject = wrapSubject(new Own(), traceBackend, "traced");
     expect(Object.keys(subject)).toEqual(["name", "open"]);
     expect(await runOne(() => {}, subject)).toMatchObject({ status: "passed" });
+  });
+
+  test("keeps the mark by which notes of leftover stores tell addresses apart", async () => {
+    const inner = await pluginSubject(plugin, "memory:");
+    expect(addressMark(inner)).toBeDefined();
+    expect(addressMark(wrapSubject(inner, traceBackend))).toBe(addressMark(inner));
   });
 
   test("closes the backend if wrapping fails", async () => {

@@ -2,7 +2,7 @@
 
 import type { StoreBackend } from "@engenho/sdk";
 import { obstacleHook } from "./plugin-subject.ts";
-import { scratchDirectory } from "./store-place.ts";
+import { scratchAddress, scratchDirectory } from "./store-place.ts";
 import type { Subject } from "./subject.ts";
 
 /** Wraps a backend, for example in a cache, a tracer, or a server with its client. */
@@ -56,6 +56,7 @@ export function wrapSubject(
     ...(cleanup && { cleanup: (context) => cleanup.call(subject, context) }),
     ...(endpoint && { endpoint }),
     ...(scratchDirectory in subject && { [scratchDirectory]: subject[scratchDirectory] }),
+    ...(scratchAddress in subject && { [scratchAddress]: subject[scratchAddress] }),
     ...(obstacleHook in subject && { [obstacleHook]: subject[obstacleHook] }),
     ...(steps && { steps }),
     ...(damage && { damage }),
