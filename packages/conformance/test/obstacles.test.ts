@@ -90,7 +90,11 @@ test("a failure that the run accepts does not stop it", async () => {
 
 test("checks that do not fit together take turns, and one that does not fit alone stops the run", async () => {
   const hook = vi.fn<Hook>(async (_, { bytes }) => (bytes > 1e6 ? "full" : undefined));
-  const suite = ["T-1", "T-2", "CORE-117"].map((id) => requirement(id, () => {}));
+  const suite = [
+    requirement("T-1", () => {}),
+    requirement("T-2", () => {}),
+    requirement("T-3", () => {}, { megabytes: 24 }),
+  ];
   const report = await run(hook, suite, { quick: true, concurrency: 3 });
   expect(report).toMatchObject({ outcomes: ["passed", "passed", "not-run"], exitStatus: 2 });
   expect(hook.mock.calls.map(([, { bytes }]) => bytes)).toContain(2e6);

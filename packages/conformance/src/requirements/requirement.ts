@@ -63,6 +63,16 @@ export interface Requirement {
   readonly handles?: number;
   /** Set if the check affects other stores, as a restart does. No other check runs beside it. */
   readonly runsAlone?: true;
+  /**
+   * The room that a check of large bodies or stores needs at any size of run, measured as the
+   * growth of etcd's database and rounded up. Default: an estimate from `cost` and the run's size.
+   */
+  readonly megabytes?: number;
+  /**
+   * Set if the check's warnings have a cause of their own. The command's summary then always shows
+   * them. Of all other checks that warn, it shows one as an example.
+   */
+  readonly warnsAlone?: true;
   /** Tests the backend. Throws, preferably an AssertionError, if it violates the requirement. */
   readonly check: (context: CheckContext) => Promise<void>;
 }

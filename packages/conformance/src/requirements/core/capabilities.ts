@@ -63,6 +63,7 @@ export const capabilityRequirements: readonly Requirement[] = [
       "A body of exactly `capabilities.maxBodyBytes` is accepted and can be read back. One more byte is rejected with `too_large` and changes nothing.",
     why: "Callers size their writes by this number. A lower limit in the underlying system loses data later.",
     fix: "Set the Driver's `maxEnvelopeBytes` to what your system can hold in a row, message or value. The SDK derives `maxBodyBytes` from it. Without that limit, an envelope can be twice `maxBodyBytes` plus 64 KiB. Count bytes, not characters, and compare with `>`, not `>=`.",
+    megabytes: 5,
     check: bodySizeIsLimited,
   }),
   coreMust({

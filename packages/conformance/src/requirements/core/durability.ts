@@ -52,6 +52,8 @@ export const durabilityRequirements: readonly Requirement[] = [
     appliesTo: isDurable,
     handles: 3,
     cost: "basic",
+    megabytes: 4,
+    warnsAlone: true,
     check: stateSurvivesReopen,
   }),
   coreMust({

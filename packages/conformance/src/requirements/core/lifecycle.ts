@@ -107,6 +107,7 @@ export const lifecycleRequirements: readonly Requirement[] = [
       "`diagnostics` synchronously returns the contract version, the name of the backend or of one that it wraps, its state, and the numbers of resources, watches and corrupt entries.",
     why: "Health checks call `diagnostics` often. They must not wait for a slow system or disagree with the store.",
     fix: "Return the `Diagnostics` fields from memory. The counts must equal `resourceCount` and `subscriberCount`. Servers send your own fields as JSON, so one that cannot be converted is left out, with a warning.",
+    warnsAlone: true,
     check: diagnosticsAreTrue,
   }),
 ];

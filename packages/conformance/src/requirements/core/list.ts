@@ -58,6 +58,7 @@ export const listRequirements: readonly Requirement[] = [
     fix: "Persist the counter itself. The highest position among the resources decreases when the newest one is deleted.",
     appliesTo: declares("position", true),
     cost: "basic",
+    warnsAlone: true,
     check: scenario(verifyPositions()),
   }),
   coreMust({

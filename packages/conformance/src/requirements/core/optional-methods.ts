@@ -54,6 +54,7 @@ export const optionalMethodRequirements: readonly Requirement[] = [
       "If a backend has `live`, it describes the requested resource. It rejects with `not_found` for a missing one, and with `closed` after `close`.",
     why: "Callers poll it while they wait for a resource to start or to go away.",
     fix: "Make the method `async`, and check the state and the resource before asking the system.",
+    warnsAlone: true,
     check: liveFollowsStore,
   }),
   coreShould({
@@ -70,6 +71,7 @@ export const optionalMethodRequirements: readonly Requirement[] = [
       "If a backend has `apiResources`, it returns each kind once, with a plural and a version, and only kinds that the store accepts. It rejects with `closed` after `close`.",
     why: "API discovery is built from it, and clients write every kind that discovery lists.",
     fix: "Merge the versions of a kind into one entry, and leave out kinds that are not in `capabilities.kinds`.",
+    warnsAlone: true,
     check: apiResourcesAreUsable,
   }),
   coreMust({

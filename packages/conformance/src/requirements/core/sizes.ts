@@ -38,6 +38,7 @@ export const sizeRequirements: readonly Requirement[] = [
     cost: "stress",
     handles: 3,
     reliesOn: [...smallerChecks, "CORE-013", "CORE-117"],
+    megabytes: 18,
     check: limitScenario(
       optional(watchAll()),
       writeLargeBody({ kiB: largeKiB }),
@@ -57,6 +58,7 @@ export const sizeRequirements: readonly Requirement[] = [
     // Its restore keeps the process and the server so busy that other checks' writes can time out.
     runsAlone: true,
     reliesOn: [...smallerChecks, "CORE-118"],
+    megabytes: 6,
     check: limitScenario(
       // Each of two handles then has more writes than the default batch of `batchWrites`.
       writeLargeBatches({ count: 390 }),

@@ -87,6 +87,7 @@ export const durabilitySequenceRequirements: readonly Requirement[] = [
     fix: "Store the parts first, then make them visible with one final write. Also check that your `copy` hook (`crash` in a subject) copies the whole store at one instant.",
     cost: "slow",
     reliesOn: ["DUR-008", "DUR-011"],
+    megabytes: 24,
     check: crashLargeWrites,
     handles,
   }),
