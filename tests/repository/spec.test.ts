@@ -34,46 +34,47 @@ describe("npm run spec", () => {
     id,
     level: "MUST",
     profile: "core",
+    section: "get",
     title: `Title of ${id}.`,
     ...more,
     check: () => Promise.resolve(),
   });
 
-  test("puts each requirement under the nearest number below it, and leaves the prose alone", () => {
+  test("puts each requirement under the marker of its section, and leaves the prose alone", () => {
     const spec = [
-      `Before.\n\n${mark("requirements from CORE-001")}`,
+      `Before.\n\n${mark('section "get"')}`,
       "- **CORE-009** MUST: Gone,\n  with a second line.\n",
       "\nBetween.\n\n- Prose too.\n",
-      `\n${mark("requirements from CORE-010")}\n## After\n`,
+      `\n${mark('section "list"')}\n## After\n`,
     ].join("");
     const all = [
       requirement("CORE-002", { level: "SHOULD" }),
-      requirement("CORE-003"),
-      requirement("CORE-011", { since: "1.3.0" }),
+      requirement("CORE-011", { since: "1.3.0", section: "list" }),
+      requirement("CORE-127"),
     ];
     const filled = withLists(spec, all);
     expect(filled).toBe(
       [
-        `Before.\n\n${mark("requirements from CORE-001")}`,
-        "\n- **CORE-002** SHOULD: Title of CORE-002.\n- **CORE-003** MUST: Title of CORE-003.\n",
+        `Before.\n\n${mark('section "get"')}`,
+        "\n- **CORE-002** SHOULD: Title of CORE-002.\n- **CORE-127** MUST: Title of CORE-127.\n",
         "\nBetween.\n\n- Prose too.\n",
-        `\n${mark("requirements from CORE-010")}`,
+        `\n${mark('section "list"')}`,
         "\n- **CORE-011** MUST (since 1.3.0): Title of CORE-011.\n\n## After\n",
       ].join(""),
     );
     expect(withLists(filled, all)).toBe(filled);
   });
 
-  test("puts several ranges into one list", () => {
-    const spec = mark("requirements from CORE-001, CORE-003") + mark("requirements from CORE-002");
-    const all = ["CORE-001", "CORE-002", "CORE-004"].map((id) => requirement(id));
-    expect(withLists(spec, all).match(/(?<=\*\*CORE-)\d+/g)).toEqual(["001", "004", "002"]);
+  test("refuses a requirement without a list", () => {
+    const { section: _, ...unplaced } = requirement("CORE-009");
+    expect(() => withLists("", [requirement("CORE-009")])).toThrow("no list for CORE-009");
+    expect(() => withLists("", [unplaced])).toThrow("CORE-009 has no section");
   });
 
-  test("refuses a requirement without a list, and a list of something else", () => {
-    const spec = mark("requirements from CORE-010");
-    expect(() => withLists(spec, [requirement("CORE-009")])).toThrow("no list for CORE-009");
-    expect(() => withLists(spec, [requirement("DUR-011")])).toThrow("no list for DUR-011");
+  test("refuses an empty list, a second list, and a list of something else", () => {
+    const get = mark('section "get"');
+    expect(() => withLists(get, [])).toThrow('asks for the section "get"');
+    expect(() => withLists(get + get, [requirement("CORE-009")])).toThrow('"get" twice');
     expect(() => withLists(mark("requirements"), [])).toThrow(
       'docs/specification.md asks for "requirements"',
     );

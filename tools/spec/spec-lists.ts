@@ -6,42 +6,37 @@ import { type Requirement, requirements } from "../../packages/conformance/src/i
 const marker = /(<!-- npm run spec: (.+) -->\n)(?:\n?(?:- .*\n(?: .*\n)*)+)?/g;
 
 /**
- * Returns the page with every list regenerated. A marker names the first id of each range in its
- * list, and a range ends before the next id that any marker names. Throws if a requirement belongs
- * to no list or a marker is invalid.
+ * Returns the page with every list regenerated. A marker names the section whose requirements it
+ * lists. Throws unless the markers name each section of the requirements once, and no other.
  */
 export function withLists(spec: string, all: readonly Requirement[] = requirements): string {
-  const firsts = [...spec.matchAll(marker)].flatMap(([, , text = ""]) => firstIds(text) ?? []);
-  const lists = Map.groupBy(all, ({ id }) => listOf(id, firsts));
-  return spec.replace(marker, (_, line: string, text: string) => {
-    const own = firstIds(text);
-    if (own === undefined)
+  const unlisted = Map.groupBy(all, sectionOf);
+  const page = spec.replace(marker, (_, line: string, text: string) => {
+    const section = sectionIn(text);
+    const list = unlisted.get(section);
+    if (list === undefined)
       throw new Error(
-        `docs/specification.md asks for "${text}"; write a marker as "requirements from CORE-001"`,
+        `docs/specification.md asks for the section "${section}" twice, or no requirement is in it`,
       );
-    return `${line}\n${own
-      .flatMap((first) => lists.get(first) ?? [])
-      .map(listItem)
-      .join("\n")}\n`;
+    unlisted.delete(section);
+    return `${line}\n${list.map(listItem).join("\n")}\n`;
   });
+  const [left] = [...unlisted.values()].flat();
+  if (left === undefined) return page;
+  throw new Error(
+    `docs/specification.md has no list for ${left.id}; add <!-- npm run spec: section "${left.section}" --> to it`,
+  );
 }
 
-function firstIds(text: string): string[] | undefined {
-  return /^requirements from ([A-Z]+-\d{3}(?:, [A-Z]+-\d{3})*)$/.exec(text)?.[1]?.split(", ");
+function sectionOf({ id, section }: Requirement): string {
+  if (section !== undefined) return section;
+  throw new Error(`${id} has no section; put the requirements of its file into inSection()`);
 }
 
-/** The first id of the range that `id` belongs to. */
-function listOf(id: string, firsts: readonly string[]): string {
-  const chapter = id.slice(0, id.indexOf("-") + 1);
-  const found = firsts
-    .filter((first) => first.startsWith(chapter) && first <= id)
-    .toSorted()
-    .at(-1);
-  if (found === undefined)
-    throw new Error(
-      `docs/specification.md has no list for ${id}; add <!-- npm run spec: requirements from ${id} --> to its section`,
-    );
-  return found;
+function sectionIn(text: string): string {
+  const section = /^section "([^"]+)"$/.exec(text)?.[1];
+  if (section !== undefined) return section;
+  throw new Error(`docs/specification.md asks for "${text}"; write a marker as: section "apply"`);
 }
 
 function listItem({ id, level, since, title }: Requirement): string {

@@ -1,4 +1,4 @@
-/** Constructors for the requirements of each profile. */
+/** Constructors for the requirements of each profile and section. */
 
 import { completeContext } from "../stores/complete-context.ts";
 import type { Check } from "../stores/context.ts";
@@ -11,6 +11,11 @@ interface Definition extends Omit<Requirement, "level" | "profile" | "isBroad" |
   readonly why: string;
   readonly check: Check;
   readonly appliesTo?: Condition;
+}
+
+/** Puts a file's requirements into a section of the specification, unless they name their own. */
+export function inSection(section: string, all: readonly Requirement[]): readonly Requirement[] {
+  return all.map((requirement) => ({ section, ...requirement }));
 }
 
 /** Creates a MUST that applies if both its profile's condition and its own `appliesTo` hold. */

@@ -25,6 +25,8 @@ export interface Requirement {
   readonly level: "MUST" | "SHOULD";
   /** The profile that it belongs to. */
   readonly profile: Profile;
+  /** The section of the specification that lists it. A requirement of your own needs none. */
+  readonly section?: string;
   /** The sentence, in Markdown. */
   readonly title: string;
   /** What goes wrong for users if a backend violates it. `conformance explain` prints this. */

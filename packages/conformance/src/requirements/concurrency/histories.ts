@@ -32,7 +32,7 @@ import { raceDuringReconnects } from "../../checks/sweep/rival.ts";
 import { type Context, withOwnStores } from "../../stores/context.ts";
 import { currentScope } from "../../stores/leaks/requirement-scope.ts";
 import { allOf } from "../applicability.ts";
-import { concurrencyMust } from "../chapters.ts";
+import { concurrencyMust, inSection } from "../chapters.ts";
 import {
   declares,
   supportsAnyPrecondition,
@@ -66,7 +66,7 @@ const rulesOfHistories = [
   "CONC-017",
 ];
 
-export const concurrencyHistoryRequirements: readonly Requirement[] = [
+export const concurrencyHistoryRequirements: readonly Requirement[] = inSection("concurrency", [
   concurrencyMust({
     id: "CONC-001",
     title:
@@ -202,7 +202,7 @@ export const concurrencyHistoryRequirements: readonly Requirement[] = [
     reliesOn: ["CORE-044", "CORE-045", "CORE-082", "EXT-008", "CONC-013"],
     check: scenarioNeeding("reopen", raceTwoBatches({ rounds: 4 })),
   }),
-];
+]);
 
 async function oneOfTwoHandlesWins(context: Context): Promise<void> {
   await scenarioNeeding("reopen", raceTwoHandles({ rounds: 40 }))(context);

@@ -8,12 +8,12 @@ import { isQuick } from "../../stores/check-settings.ts";
 import { type Context, type Store, withOwnStores } from "../../stores/context.ts";
 import { hitLimit, resultTimeoutMs } from "../../stores/timing/result-timeout.ts";
 import { allOf } from "../applicability.ts";
-import { concurrencyMust } from "../chapters.ts";
+import { concurrencyMust, inSection } from "../chapters.ts";
 import { declares, hasHook, hasSource, isDurable, supportsPreconditions } from "../conditions.ts";
 import { stateOf } from "../durability/store-state.ts";
 import type { Requirement } from "../requirement.ts";
 
-export const processRequirements: readonly Requirement[] = [
+export const processRequirements: readonly Requirement[] = inSection("concurrency", [
   concurrencyMust({
     id: "CONC-018",
     title:
@@ -32,7 +32,7 @@ export const processRequirements: readonly Requirement[] = [
     ),
     check: withOwnStores(processesShareAStore),
   }),
-];
+]);
 
 const processes = 3;
 const attempts = 3;

@@ -51,14 +51,14 @@ import {
   writeTriples,
   writeWithoutWaiting,
 } from "../../checks/scenarios/index.ts";
-import { concurrencyMust } from "../chapters.ts";
+import { concurrencyMust, inSection } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 
 const overlaps = (["create", "replace", "delete", "restore"] as const).map((verb) =>
   readDuringOneWrite({ verb }),
 );
 
-export const concurrencyStressRequirements: readonly Requirement[] = [
+export const concurrencyStressRequirements: readonly Requirement[] = inSection("concurrency", [
   concurrencyMust({
     id: "CONC-003",
     title: "In any sequence of calls by one client, each result follows from the calls before it.",
@@ -242,4 +242,4 @@ export const concurrencyStressRequirements: readonly Requirement[] = [
       ],
     }),
   }),
-];
+]);

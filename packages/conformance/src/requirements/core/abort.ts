@@ -6,10 +6,10 @@ import { fixturesOf } from "../../checks/fixtures/fixtures.ts";
 import { abortAtEveryDelay, scenario, waitForLateEffects } from "../../checks/scenarios/index.ts";
 import { assertVerbsReject, isRead, verbCalls } from "../../checks/verb-calls.ts";
 import type { Context } from "../../stores/context.ts";
-import { coreMust } from "../chapters.ts";
+import { coreMust, inSection } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 
-export const abortRequirements: readonly Requirement[] = [
+export const abortRequirements: readonly Requirement[] = inSection("apply", [
   coreMust({
     id: "CORE-055",
     title:
@@ -27,7 +27,7 @@ export const abortRequirements: readonly Requirement[] = [
     cost: "slow",
     check: scenario(abortAtEveryDelay({ rewrite: false }), waitForLateEffects()),
   }),
-];
+]);
 
 async function abortedSignalsReject({ backend }: Context): Promise<void> {
   const present = await applyNamed(backend, "present");

@@ -23,12 +23,12 @@ import {
   writeWithoutWaiting,
 } from "../../checks/scenarios/index.ts";
 import type { Context } from "../../stores/context.ts";
-import { coreMust } from "../chapters.ts";
+import { coreMust, inSection } from "../chapters.ts";
 import { supportsPreconditions } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
 import { malformedManifests } from "./malformed-manifests.ts";
 
-export const applyRequirements: readonly Requirement[] = [
+export const applyRequirements: readonly Requirement[] = inSection("apply", [
   coreMust({
     id: "CORE-040",
     title:
@@ -99,6 +99,7 @@ export const applyRequirements: readonly Requirement[] = [
   }),
   coreMust({
     id: "CORE-080",
+    section: "delete",
     title:
       "Once `delete` has resolved, the resource is absent from `get`, `list` and `resourceCount`. Deleting it again rejects with `not_found`.",
     why: "If a resolved delete is still pending, the next create fails or is removed.",
@@ -107,6 +108,7 @@ export const applyRequirements: readonly Requirement[] = [
   }),
   coreMust({
     id: "CORE-081",
+    section: "delete",
     title:
       "`delete` removes only the given resource, not resources with the same name in another namespace or kind.",
     why: "A delete that matches too much loses data.",
@@ -115,6 +117,7 @@ export const applyRequirements: readonly Requirement[] = [
   }),
   coreMust({
     id: "CORE-082",
+    section: "delete",
     title:
       "`delete` with `ifRevision` succeeds only if the resource has that revision. Otherwise it rejects with `conflict`, includes the reference, and keeps the resource.",
     why: "Without this, a cleanup job can delete a resource that another client has just recreated.",
@@ -125,6 +128,7 @@ export const applyRequirements: readonly Requirement[] = [
   }),
   coreMust({
     id: "CORE-083",
+    section: "delete",
     title:
       "Applying a deleted resource returns `created`, and nothing of the deleted resource remains.",
     why: "A recreated resource must start clean, or old fields reappear.",
@@ -132,7 +136,7 @@ export const applyRequirements: readonly Requirement[] = [
     reliesOn: ["CORE-080"],
     check: scenario(applyAll(), recreateSome()),
   }),
-];
+]);
 
 async function malformedManifestsAreRejected(context: Context): Promise<void> {
   const { backend, capabilities } = context;

@@ -29,10 +29,10 @@ import { scenario, writeEveryFormat } from "../../checks/scenarios/index.ts";
 import { referenceCalls, verbCalls } from "../../checks/verb-calls.ts";
 import type { Context } from "../../stores/context.ts";
 import { condition } from "../applicability.ts";
-import { coreMust } from "../chapters.ts";
+import { coreMust, inSection } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 
-export const capabilityRequirements: readonly Requirement[] = [
+export const capabilityRequirements: readonly Requirement[] = inSection("capabilities", [
   coreMust({
     id: "CORE-010",
     title:
@@ -96,7 +96,7 @@ export const capabilityRequirements: readonly Requirement[] = [
     fix: 'Store the original body in addition to anything that you parse from it, or declare `fidelity: "semantic"`.',
     check: scenario(writeEveryFormat({ readBy: "reads" })),
   }),
-];
+]);
 
 const allowed: Readonly<Record<string, readonly (string | number | boolean)[]>> = {
   contract: [1],

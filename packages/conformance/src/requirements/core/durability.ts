@@ -28,7 +28,7 @@ import {
 import type { Context } from "../../stores/context.ts";
 import { pluginAccessOf } from "../../subject/plugin-access.ts";
 import { allOf } from "../applicability.ts";
-import { coreMust } from "../chapters.ts";
+import { coreMust, inSection } from "../chapters.ts";
 import { acceptsAnything, declares, isDurable } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
 import { collidingReferences } from "./colliding-references.ts";
@@ -42,7 +42,7 @@ const wide = Array.from({ length: 300 }, (_, i) => ({
   name: i < 130 ? "n".repeat(253 - i) : "\u{1f600}".repeat(250) + i,
 }));
 
-export const durabilityRequirements: readonly Requirement[] = [
+export const durabilityRequirements: readonly Requirement[] = inSection("persistence", [
   coreMust({
     id: "CORE-100",
     title:
@@ -183,7 +183,7 @@ export const durabilityRequirements: readonly Requirement[] = [
       auditDriver(),
     ),
   }),
-];
+]);
 
 async function stateSurvivesReopen(context: Context): Promise<void> {
   // The system may have its own size limit, which shows only once the backend's cache is gone.

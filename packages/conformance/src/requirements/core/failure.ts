@@ -7,13 +7,13 @@ import { assertKept } from "../../checks/kept-fields.ts";
 import { assertVerbsReject, isRead, verbCalls } from "../../checks/verb-calls.ts";
 import type { Context } from "../../stores/context.ts";
 import { withResultTimeout } from "../../stores/timing/result-timeout.ts";
-import { coreMust } from "../chapters.ts";
+import { coreMust, inSection } from "../chapters.ts";
 import { hasHook } from "../conditions.ts";
 import { failStore } from "../fail-store.ts";
 import type { Requirement } from "../requirement.ts";
 import { assertVerbsWork } from "./verbs-work.ts";
 
-export const failureRequirements: readonly Requirement[] = [
+export const failureRequirements: readonly Requirement[] = inSection("states", [
   coreMust({
     id: "CORE-114",
     title:
@@ -42,7 +42,7 @@ export const failureRequirements: readonly Requirement[] = [
     reliesOn: ["CORE-100"],
     check: failedStoresReopen,
   }),
-];
+]);
 
 async function failureIsReported(context: Context): Promise<void> {
   const { backend } = context;

@@ -9,7 +9,7 @@ import { assertKept } from "../../checks/kept-fields.ts";
 import { scenario, writeEveryFormat } from "../../checks/scenarios/index.ts";
 import type { Context } from "../../stores/context.ts";
 import { anyOf } from "../applicability.ts";
-import { coreMust } from "../chapters.ts";
+import { coreMust, inSection } from "../chapters.ts";
 import { acceptsAnything, hasOwnManifests } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
 import {
@@ -25,7 +25,7 @@ const ref = trickyReference;
 
 const encoder = new TextEncoder();
 
-export const getRequirements: readonly Requirement[] = [
+export const getRequirements: readonly Requirement[] = inSection("get", [
   coreMust({
     id: "CORE-060",
     title:
@@ -60,7 +60,7 @@ export const getRequirements: readonly Requirement[] = [
     appliesTo: acceptsAnything("yaml", "json"),
     check: untranslatableIsUnsupported,
   }),
-];
+]);
 
 async function samplesAreReadBack(context: Context): Promise<void> {
   const samples = await applySamples(context);

@@ -18,7 +18,7 @@ import {
 } from "../../checks/fixtures/kind-capabilities.ts";
 import type { Context } from "../../stores/context.ts";
 import { allOf, type Condition, condition } from "../applicability.ts";
-import { coreMust } from "../chapters.ts";
+import { coreMust, inSection } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 
 const encoder = new TextEncoder();
@@ -33,7 +33,7 @@ const acceptsAnyJob: Condition = allOf(
   condition("the subject has no `manifest`", (...setup) => !new Fixtures(...setup).isBrought),
 );
 
-export const jobRequirements: readonly Requirement[] = [
+export const jobRequirements: readonly Requirement[] = inSection("references", [
   coreMust({
     id: "CORE-038",
     title:
@@ -54,6 +54,7 @@ export const jobRequirements: readonly Requirement[] = [
   }),
   coreMust({
     id: "CORE-069",
+    section: "get",
     title:
       "A job in HCL is returned with its comments, whitespace, line endings and byte order mark unchanged.",
     why: "People write and review jobs, and their comments and layout matter.",
@@ -66,7 +67,7 @@ export const jobRequirements: readonly Requirement[] = [
     ),
     check: jobsComeBackExactly,
   }),
-];
+]);
 
 /** Job files, each with its expected name and namespace. */
 const jobs: readonly (readonly [body: string, name: string, namespace: string | null])[] = [

@@ -23,10 +23,10 @@ import { verbCalls } from "../../checks/verb-calls.ts";
 import type { Context } from "../../stores/context.ts";
 import { nextTurn } from "../../stores/timing/next-turn.ts";
 import { condition } from "../applicability.ts";
-import { coreMust } from "../chapters.ts";
+import { coreMust, inSection } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 
-export const kindRequirements: readonly Requirement[] = [
+export const kindRequirements: readonly Requirement[] = inSection("capabilities", [
   coreMust({
     id: "CORE-022",
     title:
@@ -63,7 +63,7 @@ export const kindRequirements: readonly Requirement[] = [
     ),
     check: namesAreAsDeclared,
   }),
-];
+]);
 
 /** The kinds that declare a restriction, each with the value to test. */
 function restricted<T>(

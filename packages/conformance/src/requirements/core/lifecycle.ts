@@ -26,10 +26,10 @@ import type { Instance } from "../../stores/check-context.ts";
 import { isQuick } from "../../stores/check-settings.ts";
 import type { Context } from "../../stores/context.ts";
 import { withResultTimeout } from "../../stores/timing/result-timeout.ts";
-import { coreMust } from "../chapters.ts";
+import { coreMust, inSection } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 
-export const lifecycleRequirements: readonly Requirement[] = [
+export const lifecycleRequirements: readonly Requirement[] = inSection("opening", [
   coreMust({
     id: "CORE-001",
     title:
@@ -110,7 +110,7 @@ export const lifecycleRequirements: readonly Requirement[] = [
     warnsAlone: true,
     check: diagnosticsAreTrue,
   }),
-];
+]);
 
 async function twoStoresShareNothing(context: Context): Promise<void> {
   const { backend } = context;

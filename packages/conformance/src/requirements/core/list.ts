@@ -20,11 +20,11 @@ import {
   writeRandomly,
 } from "../../checks/scenarios/index.ts";
 import { anyOf } from "../applicability.ts";
-import { coreMust, coreShould } from "../chapters.ts";
+import { coreMust, coreShould, inSection } from "../chapters.ts";
 import { acceptsAnything, declares, hasOwnManifests } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
 
-export const listRequirements: readonly Requirement[] = [
+export const listRequirements: readonly Requirement[] = inSection("list", [
   // CORE-077 and CORE-078 are SHOULDs, because older wrappers inherit these capabilities without
   // implementing them.
   coreShould({
@@ -131,4 +131,4 @@ export const listRequirements: readonly Requirement[] = [
     fix: "Derive the count from the size of the cache or index. Do not increment and decrement it.",
     check: scenario(applyAll(), verifyAll(), writeRandomly({ times: 12 })),
   }),
-];
+]);

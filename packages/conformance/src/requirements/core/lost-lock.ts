@@ -11,11 +11,11 @@ import { aiming } from "../../stores/relay/relay.ts";
 import { settleWithin } from "../../stores/timing/deadline.ts";
 import { withRecoveryTimeout } from "../../stores/timing/result-timeout.ts";
 import { allOf } from "../applicability.ts";
-import { coreMust } from "../chapters.ts";
+import { coreMust, inSection } from "../chapters.ts";
 import { canDisconnect, declares, outlivesHandle } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
 
-export const lostLockRequirements: readonly Requirement[] = [
+export const lostLockRequirements: readonly Requirement[] = inSection("layout", [
   coreMust({
     id: "CORE-120",
     title:
@@ -31,7 +31,7 @@ export const lostLockRequirements: readonly Requirement[] = [
       await unawareHolderDoesNotWrite(context);
     }),
   }),
-];
+]);
 
 /** The pauses between attempts, in milliseconds. Together they outlast a usual reconnect delay. */
 const attemptPauses = [0, 20, 80, 200, 400, 800, 1_000];

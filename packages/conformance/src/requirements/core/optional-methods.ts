@@ -25,14 +25,14 @@ import {
   verifyStored,
 } from "../../checks/scenarios/index.ts";
 import type { Context } from "../../stores/context.ts";
-import { coreMust, coreShould } from "../chapters.ts";
+import { coreMust, coreShould, inSection } from "../chapters.ts";
 import { supportsRestore } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
 import { malformedManifests } from "./malformed-manifests.ts";
 
 // A dry run that writes loses data. The rest are SHOULDs, because a wrapper may inherit a method
 // from the backend below it.
-export const optionalMethodRequirements: readonly Requirement[] = [
+export const optionalMethodRequirements: readonly Requirement[] = inSection("optional methods", [
   coreMust({
     id: "CORE-084",
     title: "If a backend has `validate`, it accepts a valid manifest and changes nothing.",
@@ -90,7 +90,7 @@ export const optionalMethodRequirements: readonly Requirement[] = [
     appliesTo: supportsRestore,
     check: scenario(applyAll(), validateSnapshot(), verifyAll(), verifyStored()),
   }),
-];
+]);
 
 type OptionalMethod = "validate" | "live" | "logs" | "apiResources";
 

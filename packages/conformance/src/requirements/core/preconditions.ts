@@ -13,11 +13,11 @@ import {
   tryPreconditions,
 } from "../../checks/scenarios/index.ts";
 import type { Context } from "../../stores/context.ts";
-import { coreMust } from "../chapters.ts";
+import { coreMust, inSection } from "../chapters.ts";
 import { supportsPreconditions } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
 
-export const preconditionRequirements: readonly Requirement[] = [
+export const preconditionRequirements: readonly Requirement[] = inSection("apply", [
   coreMust({
     id: "CORE-044",
     title:
@@ -71,7 +71,7 @@ export const preconditionRequirements: readonly Requirement[] = [
       incrementCounter({ clients: 4 }),
     ),
   }),
-];
+]);
 
 async function conditionalReplace(context: Context): Promise<void> {
   await scenario(tryPreconditions({ violate: ["replace"] }))(context);

@@ -15,12 +15,12 @@ import {
 import { unique } from "../../checks/scenarios/references.ts";
 import { type Context, withOwnStores } from "../../stores/context.ts";
 import { anyOf } from "../applicability.ts";
-import { coreMust } from "../chapters.ts";
+import { coreMust, inSection } from "../chapters.ts";
 import { acceptsAnything, hasOwnManifests } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
 import { invalidReferencesAreRejected, traversalIsRejectedInApply } from "./invalid-references.ts";
 
-export const referenceRequirements: readonly Requirement[] = [
+export const referenceRequirements: readonly Requirement[] = inSection("references", [
   coreMust({
     id: "CORE-030",
     title:
@@ -103,7 +103,7 @@ export const referenceRequirements: readonly Requirement[] = [
     appliesTo: acceptsAnything("json"),
     check: groupsAreKeptApart,
   }),
-];
+]);
 
 const field = fc
   .oneof(

@@ -10,7 +10,7 @@ import {
   writeLargeBatches,
   writeLargeBody,
 } from "../../checks/scenarios/index.ts";
-import { coreMust } from "../chapters.ts";
+import { coreMust, inSection } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 
 /** Clients upload in parts from 5 MiB, and most other thresholds are lower. */
@@ -28,7 +28,7 @@ const smallerChecks = [
   "CONC-017",
 ];
 
-export const sizeRequirements: readonly Requirement[] = [
+export const sizeRequirements: readonly Requirement[] = inSection("sizes", [
   coreMust({
     id: "CORE-125",
     title:
@@ -66,4 +66,4 @@ export const sizeRequirements: readonly Requirement[] = [
       optional(restoreLargeSnapshot({ count: 11_000 })),
     ),
   }),
-];
+]);

@@ -28,14 +28,15 @@ import { assertVerbsReject } from "../../checks/verb-calls.ts";
 import { recordWatch } from "../../checks/watch-recorder.ts";
 import type { Context } from "../../stores/context.ts";
 import { anyOf } from "../applicability.ts";
-import { coreMust } from "../chapters.ts";
+import { coreMust, inSection } from "../chapters.ts";
 import { declares } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
 import { assertVerbsWork } from "./verbs-work.ts";
 
-export const stateRequirements: readonly Requirement[] = [
+export const stateRequirements: readonly Requirement[] = inSection("states", [
   coreMust({
     id: "CORE-009",
+    section: "opening",
     title:
       "While `close` is in progress, every verb rejects with `closed` and outcome `none`, and has no effect.",
     why: "Otherwise a write that starts during `close` is neither awaited nor rejected.",
@@ -97,7 +98,7 @@ export const stateRequirements: readonly Requirement[] = [
       replaceAll(),
     ),
   }),
-];
+]);
 
 async function closingVerbsReject(context: Context): Promise<void> {
   const { backend, capabilities } = context;

@@ -11,11 +11,11 @@ import {
   waitForReloadsToEnd,
   writeToAnotherStore,
 } from "../../checks/scenarios/index.ts";
-import { durabilityMust } from "../chapters.ts";
+import { durabilityMust, inSection } from "../chapters.ts";
 import { hasHook } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
 
-export const compactionRequirements: readonly Requirement[] = [
+export const compactionRequirements: readonly Requirement[] = inSection("corruption", [
   durabilityMust({
     id: "DUR-025",
     title:
@@ -40,4 +40,4 @@ export const compactionRequirements: readonly Requirement[] = [
       rewriteOne({ times: 3 }),
     ),
   }),
-];
+]);

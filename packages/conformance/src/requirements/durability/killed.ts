@@ -10,12 +10,12 @@ import type { Instance } from "../../stores/check-context.ts";
 import { isQuick } from "../../stores/check-settings.ts";
 import type { Context } from "../../stores/context.ts";
 import type { Script, ScriptCall } from "../../stores/kill/script.ts";
-import { durabilityMust } from "../chapters.ts";
+import { durabilityMust, inSection } from "../chapters.ts";
 import { assertVerbsWork } from "../core/verbs-work.ts";
 import type { Requirement } from "../requirement.ts";
 import { afterWrite, assertState, type State, stateOf, type Write } from "./store-state.ts";
 
-export const durabilityKilledRequirements: readonly Requirement[] = [
+export const durabilityKilledRequirements: readonly Requirement[] = inSection("crashes", [
   durabilityMust({
     id: "DUR-001",
     title:
@@ -32,7 +32,7 @@ export const durabilityKilledRequirements: readonly Requirement[] = [
     fix: "Use a lock that the kernel or the system releases when the process or its connection ends. A lock file or a key with an expiry time is not enough.",
     check: killedStoresOpen,
   }),
-];
+]);
 
 export type OwnWrite = Exclude<Write, { readonly verb: "restore" }>;
 

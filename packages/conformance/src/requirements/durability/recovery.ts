@@ -8,7 +8,7 @@ import type { Instance } from "../../stores/check-context.ts";
 import { isQuick } from "../../stores/check-settings.ts";
 import type { Context } from "../../stores/context.ts";
 import { type Condition, hookCondition } from "../applicability.ts";
-import { durabilityMust } from "../chapters.ts";
+import { durabilityMust, inSection } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 import { type CrashingStore, openCrashingStore } from "./crash-points.ts";
 import {
@@ -28,7 +28,7 @@ const hasSteps: Condition = hookCondition(
   (_, { steps }) => steps === true,
 );
 
-export const recoveryRequirements: readonly Requirement[] = [
+export const recoveryRequirements: readonly Requirement[] = inSection("crashes", [
   durabilityMust({
     id: "DUR-005",
     title:
@@ -62,7 +62,7 @@ export const recoveryRequirements: readonly Requirement[] = [
     check: crashWhileRecovering,
     appliesTo: hasSteps,
   }),
-];
+]);
 
 const start: State = new Map([
   ["a", "old"],

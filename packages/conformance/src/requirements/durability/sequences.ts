@@ -24,7 +24,7 @@ import {
 import { isQuick } from "../../stores/check-settings.ts";
 import { type Check, type Context, withOwnStores } from "../../stores/context.ts";
 import { anyOf, condition } from "../applicability.ts";
-import { durabilityMust } from "../chapters.ts";
+import { durabilityMust, inSection } from "../chapters.ts";
 import { declares, supportsRestore, supportsWatch } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
 import {
@@ -55,7 +55,7 @@ const handles = 8;
  */
 const shards = 4;
 
-export const durabilitySequenceRequirements: readonly Requirement[] = [
+export const durabilitySequenceRequirements: readonly Requirement[] = inSection("crashes", [
   durabilityMust({
     id: "DUR-008",
     title:
@@ -142,7 +142,7 @@ export const durabilitySequenceRequirements: readonly Requirement[] = [
     ),
     appliesTo: supportsWatch,
   }),
-];
+]);
 
 /**
  * Uses bodies larger than a typical block, page or chunk, up to `maxBodyBytes`. Power loss uses

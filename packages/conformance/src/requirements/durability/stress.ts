@@ -40,12 +40,12 @@ import {
   writeRandomly,
 } from "../../checks/scenarios/index.ts";
 import { paces } from "../../checks/scenarios/pause.ts";
-import { durabilityMust } from "../chapters.ts";
+import { durabilityMust, inSection } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 
 const verbs = ["apply", "delete", "restore"] as const;
 
-export const durabilityStressRequirements: readonly Requirement[] = [
+export const durabilityStressRequirements: readonly Requirement[] = inSection("corruption", [
   durabilityMust({
     id: "DUR-024",
     title:
@@ -199,4 +199,4 @@ export const durabilityStressRequirements: readonly Requirement[] = [
       ],
     }),
   }),
-];
+]);

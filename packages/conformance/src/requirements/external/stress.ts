@@ -38,12 +38,12 @@ import {
   writeThroughAllHandles,
 } from "../../checks/scenarios/index.ts";
 import { paces } from "../../checks/scenarios/pause.ts";
-import { externalMust } from "../chapters.ts";
+import { externalMust, inSection } from "../chapters.ts";
 import { canDisconnect } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
 import { withDeletesDuringOpen } from "./deletes-during-open.ts";
 
-export const externalStressRequirements: readonly Requirement[] = [
+export const externalStressRequirements: readonly Requirement[] = inSection("external writes", [
   externalMust({
     id: "EXT-013",
     title:
@@ -164,4 +164,4 @@ export const externalStressRequirements: readonly Requirement[] = [
       ),
     ),
   }),
-];
+]);

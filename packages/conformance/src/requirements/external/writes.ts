@@ -32,7 +32,7 @@ import {
   writeWithStaleRevision,
 } from "../../checks/scenarios/index.ts";
 import { allOf } from "../applicability.ts";
-import { externalMust, mustOf } from "../chapters.ts";
+import { externalMust, inSection, mustOf } from "../chapters.ts";
 import {
   declares,
   hasHook,
@@ -43,7 +43,7 @@ import {
 } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
 
-export const externalWriteRequirements: readonly Requirement[] = [
+export const externalWriteRequirements: readonly Requirement[] = inSection("external writes", [
   externalMust({
     id: "EXT-008",
     title:
@@ -245,4 +245,4 @@ export const externalWriteRequirements: readonly Requirement[] = [
       applyMany(),
     ),
   }),
-];
+]);

@@ -22,7 +22,13 @@ import { isQuick } from "../../stores/check-settings.ts";
 import { type Context, withOwnStores } from "../../stores/context.ts";
 import type { Arrival } from "../../stores/relay/fault.ts";
 import { allOf, type Condition } from "../applicability.ts";
-import { concurrencyMust, concurrencyShould, coreMust, externalMust } from "../chapters.ts";
+import {
+  concurrencyMust,
+  concurrencyShould,
+  coreMust,
+  externalMust,
+  inSection,
+} from "../chapters.ts";
 import { canDisconnect, declares, hasHook, outlivesHandle } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
 
@@ -33,9 +39,10 @@ const canFallBehind: Condition = allOf(
   hasHook("reopen"),
 );
 
-export const networkRequirements: readonly Requirement[] = [
+export const networkRequirements: readonly Requirement[] = inSection("concurrency", [
   coreMust({
     id: "CORE-027",
+    section: "opening",
     title:
       "If the connection breaks or the server answers with an error while a store opens, the open rejects and releases everything, or the handle has every resource and writes only under its lock, if it needs one.",
     why: "A load that mistakes an error for the end of the data makes resources look deleted.",
@@ -83,6 +90,7 @@ export const networkRequirements: readonly Requirement[] = [
   }),
   externalMust({
     id: "EXT-020",
+    section: "external writes",
     title:
       "If the connection breaks or the server answers with an error while a handle catches up or reconnects, its reads reject or are correct, and it then shows every change.",
     why: "A handle that takes a broken reply for the end of the changes serves an old state, or skips changes for good.",
@@ -94,7 +102,7 @@ export const networkRequirements: readonly Requirement[] = [
       sweep(context, [catchUp, reconnect, ...otherReadsOf(context)]),
     ),
   }),
-];
+]);
 
 /** Only a hook that both creates and reopens stores must cope with one that is half created. */
 function opensOf({ subject }: Context): readonly Call[] {

@@ -12,12 +12,12 @@ import { type Context, withOwnStores } from "../../stores/context.ts";
 import { ExcusedTimeout } from "../../stores/skip-signal.ts";
 import { LimitError } from "../../stores/timing/result-timeout.ts";
 import { allOf } from "../applicability.ts";
-import { coreMust } from "../chapters.ts";
+import { coreMust, inSection } from "../chapters.ts";
 import { canDisconnect, hasHook, outlivesHandle } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
 import { readsOf, writesOf } from "./network.ts";
 
-export const faultRecoveryRequirements: readonly Requirement[] = [
+export const faultRecoveryRequirements: readonly Requirement[] = inSection("recovery", [
   coreMust({
     id: "CORE-121",
     title:
@@ -46,7 +46,7 @@ export const faultRecoveryRequirements: readonly Requirement[] = [
       return inLanes(direct, [survivesRestarts], (check, lane) => lane.withStore(check));
     }),
   }),
-];
+]);
 
 /** More than a large pool has connections, and more than a usual one has. */
 const manyRounds = 36;

@@ -28,12 +28,12 @@ import {
 } from "../../checks/scenarios/index.ts";
 import type { Context } from "../../stores/context.ts";
 import { allOf, condition } from "../applicability.ts";
-import { snapshotMust } from "../chapters.ts";
+import { inSection, snapshotMust } from "../chapters.ts";
 import { supportsRestore } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
 import { hostileSnapshots } from "./hostile-bytes.ts";
 
-export const snapshotRejectionRequirements: readonly Requirement[] = [
+export const snapshotRejectionRequirements: readonly Requirement[] = inSection("snapshots", [
   snapshotMust({
     id: "SNAP-008",
     title:
@@ -94,7 +94,7 @@ export const snapshotRejectionRequirements: readonly Requirement[] = [
     appliesTo: supportsRestore,
     check: hostileBytesAreRejected,
   }),
-];
+]);
 
 const cbor = new CborEncoder();
 

@@ -35,7 +35,7 @@ import { paces } from "../../checks/scenarios/pause.ts";
 import { isQuick } from "../../stores/check-settings.ts";
 import { type Context, withOwnStores } from "../../stores/context.ts";
 import { allOf, anyOf, condition } from "../applicability.ts";
-import { snapshotMust } from "../chapters.ts";
+import { inSection, snapshotMust } from "../chapters.ts";
 import {
   declares,
   hasOwnManifests,
@@ -46,7 +46,7 @@ import {
 } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
 
-export const snapshotRestoreRequirements: readonly Requirement[] = [
+export const snapshotRestoreRequirements: readonly Requirement[] = inSection("snapshots", [
   snapshotMust({
     id: "SNAP-004",
     title:
@@ -234,7 +234,7 @@ export const snapshotRestoreRequirements: readonly Requirement[] = [
     appliesTo: allOf(supportsSnapshot, anyOf(declares("kinds", "any"), hasOwnManifests())),
     check: scenario(applyAll(), ...repeat(2, readDuringWrites({ verb: "snapshot", reads: 4 }))),
   }),
-];
+]);
 
 async function samplesTravel(context: Context): Promise<void> {
   if (!context.samples.some(({ format }) => context.capabilities.formats.includes(format)))

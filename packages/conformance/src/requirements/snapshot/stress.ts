@@ -33,11 +33,11 @@ import {
   writeRandomly,
 } from "../../checks/scenarios/index.ts";
 import { paces } from "../../checks/scenarios/pause.ts";
-import { snapshotMust } from "../chapters.ts";
+import { inSection, snapshotMust } from "../chapters.ts";
 import { supportsRestore } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
 
-export const snapshotStressRequirements: readonly Requirement[] = [
+export const snapshotStressRequirements: readonly Requirement[] = inSection("snapshots", [
   snapshotMust({
     id: "SNAP-024",
     title:
@@ -135,4 +135,4 @@ export const snapshotStressRequirements: readonly Requirement[] = [
       ],
     }),
   }),
-];
+]);

@@ -48,7 +48,7 @@ import {
   writeWithoutWaiting,
 } from "../../checks/scenarios/index.ts";
 import { allOf, condition } from "../applicability.ts";
-import { watchMust, watchShould } from "../chapters.ts";
+import { inSection, watchMust, watchShould } from "../chapters.ts";
 import {
   acceptsAnything,
   declares,
@@ -59,7 +59,7 @@ import {
 } from "../conditions.ts";
 import type { Requirement } from "../requirement.ts";
 
-export const watchLiveRequirements: readonly Requirement[] = [
+export const watchLiveRequirements: readonly Requirement[] = inSection("watch", [
   watchMust({
     id: "WATCH-003",
     title:
@@ -419,4 +419,4 @@ export const watchLiveRequirements: readonly Requirement[] = [
     reliesOn: ["WATCH-021", "WATCH-020"],
     check: scenario(readFasterThanWriter()),
   }),
-];
+]);

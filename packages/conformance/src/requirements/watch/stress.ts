@@ -39,10 +39,10 @@ import {
   writeWithoutWaiting,
 } from "../../checks/scenarios/index.ts";
 import { isQuick, thoroughSeconds } from "../../stores/check-settings.ts";
-import { watchMust } from "../chapters.ts";
+import { inSection, watchMust } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";
 
-export const watchStressRequirements: readonly Requirement[] = [
+export const watchStressRequirements: readonly Requirement[] = inSection("watch", [
   watchMust({
     id: "WATCH-038",
     title:
@@ -147,4 +147,4 @@ export const watchStressRequirements: readonly Requirement[] = [
       ],
     }),
   }),
-];
+]);

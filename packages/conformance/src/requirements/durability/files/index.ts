@@ -3,7 +3,7 @@
 import { withOwnStores } from "../../../stores/context.ts";
 import { hasProcessGroups } from "../../../subject/program/process-signals.ts";
 import { allOf, condition } from "../../applicability.ts";
-import { durabilityMust, durabilityShould } from "../../chapters.ts";
+import { durabilityMust, durabilityShould, inSection } from "../../chapters.ts";
 import { hasHook, hasSource } from "../../conditions.ts";
 import type { Requirement } from "../../requirement.ts";
 import { damageIsNotMadeWorse } from "./damaged-files.ts";
@@ -17,7 +17,7 @@ const mayHaveFiles = allOf(
   condition("the platform is not Windows", () => hasProcessGroups),
 );
 
-export const fileRequirements: readonly Requirement[] = [
+export const fileRequirements: readonly Requirement[] = inSection("corruption", [
   durabilityMust({
     id: "DUR-026",
     title:
@@ -62,4 +62,4 @@ export const fileRequirements: readonly Requirement[] = [
     appliesTo: mayHaveFiles,
     check: withOwnStores(writesResumeWithRoom),
   }),
-];
+]);
