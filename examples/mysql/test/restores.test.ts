@@ -44,7 +44,7 @@ for (const { name, plugin, server } of systems) {
       };
     }
 
-    /** Leaves only the random part of the commit id, as in old data and after the error's advice. */
+    /** Leaves only the random part of the commit id, as in old data. */
     const dropCount = (store: string): Promise<unknown> =>
       sql(
         `UPDATE engenho_sql_stores SET commit_id = SUBSTR(commit_id, 1, 24) WHERE ${rowsOf(store)}`,
