@@ -9,7 +9,7 @@ import { accessOf, authenticate } from "./http/authenticate.ts";
 import { refuseWebPages } from "./http/refuse-web-pages.ts";
 import { refuse } from "./http/route.ts";
 import { sendHttp } from "./http/transport.ts";
-import { requestClass, responseOn, serveWebSocket } from "./http/web-sockets.ts";
+import { isWebSocketWatch, responseOn, serveWebSocket } from "./http/web-sockets.ts";
 import { checkOptions, isLoopback, type KubeFaceOptions } from "./kube-face-options.ts";
 import { kubeconfigOf } from "./kubeconfig.ts";
 
@@ -68,7 +68,7 @@ export async function createKubeFace(
       })
       .catch(() => response.destroy());
   };
-  const settings = { IncomingMessage: requestClass() };
+  const settings = { shouldUpgradeCallback: isWebSocketWatch };
   // An import of node:http would also load Node's WebSocket client, which takes 10 MB.
   const server: Server =
     tls === undefined

@@ -18,7 +18,7 @@ export function detectVersion(socket: Socket, onVersion: (isHttp2: boolean) => v
 }
 
 /**
- * Joins the chunks that have arrived. Node 26 feeds them to the session one by one, and throws an
+ * Joins the chunks that have arrived. Node feeds them to the session one by one, and throws an
  * uncaught error at the second if the first has ended the session.
  */
 export function giveToHttp2(server: Server, socket: Socket): void {

@@ -18,26 +18,12 @@ const watchUrl =
 
 let handshakes: Promise<WebSocketServer> | undefined;
 
+/**
+ * Only these requests count as upgrades. Java's HTTP client offers HTTP/2 with an `Upgrade` header
+ * on ordinary requests, whose bodies the `upgrade` listener would not get.
+ */
 export function isWebSocketWatch({ method, url = "", headers }: IncomingMessage): boolean {
   return method === "GET" && headers.upgrade?.toLowerCase() === "websocket" && watchUrl.test(url);
-}
-
-/**
- * Node gives every request with an `Upgrade` header to the `upgrade` listener, without its body.
- * Java's HTTP client offers HTTP/2 that way on ordinary requests, so only watches may count as
- * upgrades. Node 22.19 has no option for that, but it reads this property.
- */
-export function requestClass(): typeof IncomingMessage {
-  const offered = new WeakSet<object>();
-  return class extends process.getBuiltinModule("node:http").IncomingMessage {
-    get upgrade(): boolean {
-      return offered.has(this) && isWebSocketWatch(this);
-    }
-
-    set upgrade(isOffered: boolean | null) {
-      if (isOffered === true) offered.add(this);
-    }
-  };
 }
 
 /**

@@ -71,9 +71,7 @@ function forwardMethod(wrapper: object, name: string | symbol, owner: object): v
   const method: unknown = Reflect.get(owner, name);
   if (typeof method !== "function")
     throw new TypeError(`wrapBackend: ${String(name)} must be a function`);
-  const bound = method.bind(owner);
-  // In Node 24, `await using` does not accept a bound function.
-  Reflect.set(wrapper, name, name === Symbol.asyncDispose ? () => bound() : bound);
+  Reflect.set(wrapper, name, method.bind(owner));
 }
 
 /** Reads the value each time, because it may be a getter. */

@@ -2,7 +2,7 @@
 
 import { Buffer } from "node:buffer";
 import { getBuiltinModule } from "node:process";
-import type { ConnectionOptions, PeerCertificate } from "node:tls";
+import type { ConnectionOptions } from "node:tls";
 import { otherRuntime } from "../plugins/runtime.ts";
 
 const blockStart = "-----BEGIN CERTIFICATE-----";
@@ -13,8 +13,8 @@ const blockEnd = "-----END CERTIFICATE-----";
  *
  * - Every certificate in `ca` is trusted, also an intermediate one or the server's own.
  * - Without `ca`, the operating system's authorities are trusted as well as Node's.
- * - A certificate may have an RSA key of 1,024 bits, as it could up to Node 22.
- * - An IP address is verified, but is not sent as the server name, which Node 25 refuses to do.
+ * - A certificate may have an RSA key of 1,024 bits.
+ * - An IP address is verified, but is not sent as the server name, which Node refuses to do.
  *
  * @param host A name or an IP address, with or without brackets.
  * @throws Error for a client certificate or key that is invalid, or if they do not match.
@@ -37,7 +37,7 @@ export function clientTlsOptions(host: string, options: ConnectionOptions): Conn
   const name = (options.servername || host).replace(/^\[(.*)\]$/, "$1");
   if (isIP(name) === 0) return { ...common, servername: name };
   return {
-    checkServerIdentity: (_, certificate) => checkAddress(name, certificate),
+    checkServerIdentity: (_, certificate) => tls.checkServerIdentity(name, certificate),
     ...common,
     servername: otherRuntime?.allowsEmptyServerName === false ? undefined : "",
   };
@@ -48,16 +48,6 @@ function certificatesIn(pem: string | Uint8Array): string[] {
   const text = Buffer.from(pem).toString();
   const certificates = blocksIn(text);
   return certificates.length > 0 ? certificates : [text];
-}
-
-/** Some releases of Node take an IPv6 address for a host name in `tls.checkServerIdentity`. */
-function checkAddress(address: string, { raw }: PeerCertificate): Error | undefined {
-  const { X509Certificate } = getBuiltinModule("node:crypto");
-  const certificate = new X509Certificate(raw);
-  if (certificate.checkIP(address) !== undefined) return undefined;
-  const names = certificate.subjectAltName ?? "none";
-  const error = new Error(`${address} is not among the certificate's altnames: ${names}`);
-  return Object.assign(error, { code: "ERR_TLS_CERT_ALTNAME_INVALID" });
 }
 
 /** Returns the certificates in PEM text, without whatever stands between them. */

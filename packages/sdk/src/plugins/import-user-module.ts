@@ -97,8 +97,7 @@ async function enableTypeScript(module: string, from: string): Promise<string | 
   const tsconfig = isOwnFile(module)
     ? await betterTsconfig(fileURLToPath(module), () => loadTsconfigReader(from))
     : undefined;
-  // Both loaders: outside a package of type "module", Node may load a file as CommonJS. They are
-  // imported, not required, because tsx's CommonJS build cannot register its ESM loader on Node 22.
+  // Both loaders: outside a package of type "module", Node may load a file as CommonJS.
   const urls = ["tsx/cjs/api", "tsx/esm/api"].map((api) => resolvePackage(api, from, from));
   const loaders: readonly Loader[] = await Promise.all(urls.map((url) => import(url)));
   if (tsconfig === undefined) return register(loaders, undefined);
@@ -155,7 +154,7 @@ function createResolveHook(from: string): ResolveHookSync {
   const require = createRequire(from);
   let isFallingBack = false;
 
-  /** Newer versions of Node call the hook for `require.resolve` too, hence the flag. */
+  /** Node calls the hook for `require.resolve` too, hence the flag. */
   function ownCopyOf(specifier: string): string | undefined {
     if (isFallingBack || !specifier.startsWith("@engenho/")) return undefined;
     isFallingBack = true;
