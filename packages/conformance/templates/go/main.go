@@ -131,8 +131,7 @@ func (s *store) remove(p params) (any, error) {
 func errorObject(err error) object {
 	// Without "data", the host assumes that a write may have happened.
 	result := object{"code": 1, "message": err.Error()}
-	var known storeError
-	if errors.As(err, &known) {
+	if known, ok := errors.AsType[storeError](err); ok {
 		result["data"] = object{"code": known.code}
 	}
 	return result
