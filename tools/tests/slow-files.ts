@@ -99,6 +99,7 @@ const namesByFolder: Readonly<Record<string, readonly string[]>> = {
     "sessions",
     "secret-values",
     "server-gone",
+    "shared-timer",
     "slow-machine",
     "smoke",
     "store-files",

@@ -12,7 +12,6 @@ import { assert } from "../src/checks/assertions.ts";
 import { requirements as wholeSuite, runSuite, type Subject } from "../src/index.ts";
 import { remoteSubject } from "../mutants/subjects/remote/subject.ts";
 import { renderMarkdown } from "../src/report/markdown.ts";
-import { noteProgress } from "../src/stores/leaks/requirement-scope.ts";
 import { fakeBackend, fakeSubject, requirement, runAll, runOne } from "./support/fake-backend.ts";
 
 /** A server that never ends its response to `/stream`. */
@@ -71,23 +70,6 @@ describe("leaks", () => {
       const timer = setInterval(() => --ticks > 0 || clearInterval(timer), 50);
     });
     expect(report.status).toBe("passed");
-  });
-
-  test.concurrent("a library's timer that another check keeps running is no leak", async () => {
-    const filename = "/app/node_modules/some-parser/index.js";
-    const start = runInThisContext("() => setInterval(() => {}, 50)", {
-      filename,
-    }) as () => NodeJS.Timeout;
-    let timer: NodeJS.Timeout | undefined;
-    const suite = [
-      requirement("T-1", () => void (timer = start())),
-      requirement("T-2", async () => {
-        for (let calls = 0; calls < 70; calls++) await sleep(100).then(() => noteProgress());
-        clearInterval(timer);
-      }),
-    ];
-    const { requirements } = await runAll(suite, fakeSubject(), { concurrency: 2 });
-    expect(requirements).toMatchObject([{ status: "passed" }, { status: "passed" }]);
   });
 
   test.concurrent.each(["interval", "renewed", "refreshed"])(

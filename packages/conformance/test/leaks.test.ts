@@ -7,7 +7,6 @@ import { createServer as createHttpServer } from "node:http";
 import { type AddressInfo, connect, createServer } from "node:net";
 import { join } from "node:path";
 import { Worker } from "node:worker_threads";
-import * as fc from "fast-check";
 import { afterEach, describe, expect, test } from "vitest";
 import type { StoreContext } from "../src/subject/subject.ts";
 import { fakeBackend, fakeSubject, runAll, runOne, requirement } from "./support/fake-backend.ts";
@@ -169,17 +168,6 @@ describe("no false alarms", () => {
       server.closeAllConnections();
       server.close();
       await once(server, "close");
-    });
-    expect(report).toMatchObject({ status: "passed" });
-  });
-
-  test("fast-check's time limits are not leaks", async () => {
-    const report = await runOne(async () => {
-      const property = fc.property(fc.nat(), async () => {
-        await new Promise((resolve) => setImmediate(resolve));
-      });
-      const plugins = [fc.timeout(60_000), fc.interruptAfterTimeLimit(60_000)];
-      await fc.assert(property, { numRuns: 20, plugins });
     });
     expect(report).toMatchObject({ status: "passed" });
   });

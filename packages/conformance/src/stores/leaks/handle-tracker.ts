@@ -162,7 +162,7 @@ export function leftHandles(scope: RequirementScope): LeftHandle[] {
   return left;
 }
 
-/** The pending timers of a scope, except those that Node or fast-check created. */
+/** The pending timers of a scope, except those that Node created. */
 export function pendingTimers({ handles }: RequirementScope): readonly NodeJS.Timeout[] {
   return [...handles.values()].flatMap(({ timer, origin }) =>
     timer === undefined || isRuntimeTimer(stackFrames(origin.stack ?? "")) ? [] : [timer],
@@ -213,16 +213,12 @@ function isInternal(place: string): boolean {
   return place.startsWith("node:");
 }
 
-/**
- * Whether Node (a socket timeout, AbortSignal.timeout) or fast-check created the timer. A backend
- * cannot clear those.
- */
+/** Whether Node created the timer, as for a socket timeout. A backend cannot clear those. */
 function isRuntimeTimer(frames: readonly string[]): boolean {
   const caller = frames.find((place) => !/^node:(?:internal\/)?(?:timers|async_hooks)/.test(place));
-  if (caller === undefined) return false;
+  if (caller === undefined || !isInternal(caller)) return false;
   // A tail call may have removed the author's frame, so the stack counts only where it has to.
-  if (isInternal(caller)) return runtime?.showsOwnTimers ?? true;
-  return caller.includes("/node_modules/fast-check/");
+  return runtime?.showsOwnTimers ?? true;
 }
 
 /** A socket of the global `fetch`, which cannot be closed, or one that `onHttpRequest` follows. */
