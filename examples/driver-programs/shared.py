@@ -1,4 +1,7 @@
 #!/usr/bin/env python3
+# /// script
+# requires-python = ">=3.15"
+# ///
 """An engenho driver program for a SQLite store that several processes share.
 
 Every write appends to a log in the same transaction. The host polls the log with "changes", so no thread is needed.

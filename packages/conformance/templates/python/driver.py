@@ -1,4 +1,7 @@
 #!/usr/bin/env python3
+# /// script
+# requires-python = ">=3.15"
+# ///
 """An engenho driver program that keeps a store in SQLite. Test it with: conformance --exec "python3 driver.py"
 
 It reads one JSON-RPC request from each line of stdin, and writes one response to stdout. Logs go to stderr.
@@ -44,7 +47,7 @@ class Store:
                     PRIMARY KEY (kind, namespace, name));
                 COMMIT;""")
         except sqlite3.OperationalError as error:
-            if "locked" in str(error):
+            if error.sqlite_errorcode == sqlite3.SQLITE_BUSY:
                 raise StoreError("locked", f"{path} is open in another process") from error
             raise
         return {
