@@ -51,7 +51,7 @@ catalog:
   dbus-native: ~0.16.3
   esbuild: 0.28.2
   fast-check: ^5.0.1
-  # From 1.5.5 on, the Linux build calls fcntl64, which musl lacks, so a file lock crashes Node on Alpine.
+  # In 1.5.5 and 1.6.0, the Linux build calls fcntl64, which musl lacks, so the first file lock crashes Node 26 on Alpine.
   fs-native-extensions: 1.5.1
   get-tsconfig: ^4.14.8
   js-yaml: 5.7.1
@@ -70,9 +70,9 @@ catalog:
   oxlint-tsgolint: 7.1.2003
   pg: ~8.23.1
   playwright-core: 1.66.1
-  pnpm: 12.31.0
+  pnpm: 12.32.0
   publint: 0.3.25
-  re2js: ^2.13.1
+  re2js: ^2.14.0
   redos-detector: 6.1.4
   rolldown: 1.6.0
   tsx: ^4.23.18

@@ -1,7 +1,4 @@
-/**
- * Valkey through ioredis 5, whose parser has one timer for the whole process. Keep that version,
- * because the timer must not count as a leak. The Redis example has the current one.
- */
+/** Valkey through ioredis. */
 
 import type { BackendPlugin } from "@engenho/sdk";
 import { Redis } from "ioredis";

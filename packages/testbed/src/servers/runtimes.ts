@@ -25,7 +25,7 @@ export const deno: ServerKind = {
   versionArguments: ["--version"],
   versionPattern: /^deno (\S+)/,
   isSlowToBuild: true,
-  npm: { package: `@deno/linux-${process.arch}-glibc`, version: "2.9.10", program: "deno" },
+  npm: { package: `@deno/linux-${process.arch}-glibc`, version: "2.9.11", program: "deno" },
 };
 
 /** Switches off their update checks and crash reports, and keeps their caches in the directory. */
