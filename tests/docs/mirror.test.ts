@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { stripTypeScriptTypes } from "node:module";
 import { createInMemoryBackend, referenceKey, type Resource } from "@engenho/sdk";
 import { assert, expect, test } from "vitest";
-import { codeBlocks } from "../packaging/code-blocks.ts";
+import { codeBlocks } from "../../tools/workspace/code-blocks.ts";
 
 const page = readFileSync(new URL("../../docs/using-a-store.md", import.meta.url), "utf8");
 const block = codeBlocks(page).find(({ code }) => code.includes("function mirror("));

@@ -15,7 +15,7 @@ import {
 } from "@engenho/testbed";
 import * as fc from "fast-check";
 import { expect, onTestFinished, test } from "vitest";
-import { openMyBackend } from "../released/009-1cbf1451/programs/object-store/open.ts";
+import { openMyBackend } from "../object-files/open.ts";
 import { expectRoundTrip } from "./round-trip.ts";
 
 const lacksServer = !(await serverForTests(etcd)) || !(await serverForTests(postgres));

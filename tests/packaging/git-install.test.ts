@@ -11,7 +11,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { fetchNode } from "../../tools/run/fetch-node.mjs";
 import { copyRepository } from "../../tools/workspace/copy-repository.ts";
 import { runCommand } from "../run-command.ts";
-import { codeBlocks } from "./code-blocks.ts";
+import { codeBlocks } from "../../tools/workspace/code-blocks.ts";
 import { newcomersEnvironment } from "./newcomers-environment.ts";
 import { fetchNpm } from "./newest-npm.ts";
 import { mapBackend } from "./map-backend.ts";

@@ -19,7 +19,7 @@ import { versionedCopy } from "../../tools/release/rehearse-release.ts";
 import { publishedPackages, readManifest } from "../../tools/workspace/published-packages.ts";
 import { runOrThrow } from "../../tools/workspace/run-or-throw.ts";
 import { runCommand } from "../run-command.ts";
-import { codeBlocks } from "./code-blocks.ts";
+import { codeBlocks } from "../../tools/workspace/code-blocks.ts";
 import { type LocalRegistry, startRegistry } from "./local-registry.ts";
 import { newcomersEnvironment } from "./newcomers-environment.ts";
 import { mapBackend } from "./map-backend.ts";

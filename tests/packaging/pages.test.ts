@@ -1,6 +1,6 @@
 /**
  * The code blocks of the manual, and of the READMEs of packages and examples, work as they are
- * written.
+ * written, and so do those of the last release.
  */
 
 import { existsSync, globSync, readFileSync } from "node:fs";
@@ -29,8 +29,15 @@ import { afterAll, beforeAll, describe, expect, inject, test } from "vitest";
 import { copyRepository, installCopy } from "../../tools/workspace/copy-repository.ts";
 import { publishedPackages, readManifest } from "../../tools/workspace/published-packages.ts";
 import { runCommand } from "../run-command.ts";
-import { type CodeBlock, codeBlocks } from "./code-blocks.ts";
+import { type CodeBlock, codeBlocks } from "../../tools/workspace/code-blocks.ts";
 import { newcomersEnvironment } from "./newcomers-environment.ts";
+import {
+  hasChanged,
+  makeReleasedProject,
+  type Page,
+  releasedPages,
+  typedBlocks,
+} from "./released-project.ts";
 import { type Reader, runBlock, shownOutput, shownStatus } from "./run-block.ts";
 
 const repository = join(import.meta.dirname, "../..");
@@ -94,7 +101,11 @@ afterAll(async () => {
   await rm(place, { recursive: true, force: true });
 });
 
-describe.each([...readmes("packages"), ...manualPages()].filter(({ blocks }) => blocks.length > 0))(
+const released = releasedPages("{docs,packages}/**/*.md")
+  .filter(hasChanged)
+  .map(({ path, blocks }) => ({ path: `released/${path}`, blocks }));
+
+describe.each([...readmes("packages"), ...manualPages(), ...released].filter(hasBlocks))(
   "$path",
   ({ path, blocks }) => {
     let reader: Reader;
@@ -129,30 +140,38 @@ describe.each([...readmes("packages"), ...manualPages()].filter(({ blocks }) => 
   },
 );
 
-describe("examples", () => {
+describe.for([
+  { prefix: "current", pages: readmes("examples"), prepare: copyWorkspace },
+  {
+    prefix: "released",
+    pages: releasedPages("examples/*/README.md"),
+    prepare: (copy: string) => makeReleasedProject(copy, inject("packedPackages")),
+  },
+])("$prefix examples", ({ prefix, pages, prepare }) => {
   let copy: string;
 
   beforeAll(async () => {
-    copy = join(place, "copy");
-    await copyRepository(repository, copy);
-    for (const built of globSync("packages/*/dist", { cwd: repository })) {
-      await cp(join(repository, built), join(copy, built), { recursive: true });
-    }
-    await installCopy(copy);
+    copy = join(place, `${prefix}-examples`);
+    await prepare(copy);
   });
 
-  describe.each(readmes("examples").filter(({ blocks }) => blocks.length > 0))(
-    "$path",
-    ({ path, blocks }) => {
-      test.for(blocks)("line $line: $language", async (block, { skip }) => {
-        skip(cluster === undefined && path.includes("raft"), "there is no etcd");
-        skip(plane === undefined && path.includes("kube"), "there is no kube-apiserver");
-        const reader = { directory: join(copy, dirname(path)), environment, rewrite: inPlace };
-        await expectToWork(block, reader, path);
-      });
-    },
-  );
+  describe.each(pages.filter(hasBlocks))("$path", ({ path, blocks }) => {
+    test.for(blocks)("line $line: $language", async (block, { skip }) => {
+      skip(cluster === undefined && path.includes("raft"), "there is no etcd");
+      skip(plane === undefined && path.includes("kube"), "there is no kube-apiserver");
+      const reader = { directory: join(copy, dirname(path)), environment, rewrite: inPlace };
+      await expectToWork(block, reader, join(prefix, path));
+    });
+  });
 });
+
+async function copyWorkspace(copy: string): Promise<void> {
+  await copyRepository(repository, copy);
+  for (const built of globSync("packages/*/dist", { cwd: repository })) {
+    await cp(join(repository, built), join(copy, built), { recursive: true });
+  }
+  await installCopy(copy);
+}
 
 test.each([...readmes("packages"), ...readmes("examples"), ...manualPages()])(
   "$path has code in languages that are run or shown, and no others",
@@ -173,6 +192,8 @@ async function expectToWork(block: CodeBlock, reader: Reader, path: string): Pro
   for (const shown of shownOutput(block)) {
     expect(output, `${path}:${block.line} shows what it does not write`).toContain(shown);
   }
+  // That release's programs create files with the default mode.
+  if (path.startsWith("released/")) return;
   expect(output, `${path}:${block.line} tests a public store`).not.toContain(
     "other users can read",
   );
@@ -191,9 +212,12 @@ function manualPages() {
   return globSync("docs/**/*.md", { cwd: repository }).toSorted().map(pageAt);
 }
 
-function pageAt(path: string) {
-  const all = codeBlocks(readFileSync(join(repository, path), "utf8"));
-  return { path, blocks: all.filter(({ language }) => language === "ts" || language === "sh") };
+function pageAt(path: string): Page {
+  return { path, blocks: typedBlocks(join(repository, path)) };
+}
+
+function hasBlocks({ blocks }: Page): boolean {
+  return blocks.length > 0;
 }
 
 function isInstallation({ code, mode }: CodeBlock): boolean {

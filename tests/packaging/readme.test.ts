@@ -6,20 +6,17 @@ import { existsSync } from "node:fs";
 import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { copyRepository } from "../../tools/workspace/copy-repository.ts";
 import { runCommand } from "../run-command.ts";
-import { codeBlocks } from "./code-blocks.ts";
+import { type CodeBlock, codeBlocks } from "../../tools/workspace/code-blocks.ts";
 import { newcomersEnvironment } from "./newcomers-environment.ts";
+import { hasChanged, releasedPages, typedBlocks } from "./released-project.ts";
 import { runBlock, shownOutput, shownStatus } from "./run-block.ts";
 import { realKubectl, serve } from "./serve.ts";
 
 const repository = join(import.meta.dirname, "../..");
-const blocks = codeBlocks(await readFile(join(repository, "README.md"), "utf8"));
-const typed = blocks.filter(({ language }) => ["sh", "ts"].includes(language));
-// npm's tasks are for the clone. The other blocks are for a project next to it.
-const inClone = typed.filter(({ code }) => /^npm (start|run) /.test(code));
-const inProject = typed.filter((block) => !inClone.includes(block));
+const typed = typedBlocks(join(repository, "README.md"));
 
 // Only for an installation that hangs. The suite has its own limits.
 const timeout = 1_800_000;
@@ -33,7 +30,6 @@ beforeAll(async () => {
   place = await mkdtemp(join(tmpdir(), "engenho-readme-"));
   environment = await newcomersEnvironment();
   await copyRepository(repository, join(place, "engenho-backends"));
-  await mkdir(join(place, "project"));
 });
 
 afterAll(() => rm(place, { recursive: true, force: true }));
@@ -59,7 +55,9 @@ test("npm start installs, and both backends pass every requirement", { timeout }
 test.skipIf(!realKubectl)(
   "the serve command applies every manifest, and stops on Ctrl-C",
   async () => {
-    const command = inClone.find(({ code }) => code.includes(" serve "))?.code.trim();
+    const command = typed
+      .find((block) => isForClone(block) && block.code.includes(" serve "))
+      ?.code.trim();
     const server = await serve(`${command} --port 0`, join(place, "engenho-backends"), environment);
     expect(await server.kubectl("get", "all", "-n", "shop")).toMatch(
       /service\/web.*deployment.apps\/web/s,
@@ -69,26 +67,32 @@ test.skipIf(!realKubectl)(
   },
 );
 
-const serving = inProject.filter(({ code }) => code.startsWith("npx engenho serve "));
+const released = releasedPages("README.md").filter(hasChanged);
 
-test.for(inProject.filter((block) => !serving.includes(block)))(
-  "line $line: $language",
-  { timeout },
-  async (block) => {
-    const reader = {
-      directory: join(place, "project"),
-      environment,
-      rewrite: (text: string) => text,
-    };
-    const { code, output } = await runBlock(block, reader);
-    expect(code, output).toBe(shownStatus(block));
-    for (const shown of shownOutput(block)) expect(output).toContain(shown);
-  },
-);
+describe.for([
+  { project: "project", blocks: typed },
+  ...released.map(({ blocks }) => ({ project: "released-project", blocks })),
+])("in $project", ({ project, blocks }) => {
+  beforeAll(async () => {
+    await mkdir(join(place, project));
+  });
+
+  test.for(blocks.filter((block) => !isForClone(block) && !isServing(block)))(
+    "line $line: $language",
+    { timeout },
+    async (block) => {
+      const directory = join(place, project);
+      const reader = { directory, environment, rewrite: (text: string) => text };
+      const { code, output } = await runBlock(block, reader);
+      expect(code, output).toBe(shownStatus(block));
+      for (const shown of shownOutput(block)) expect(output).toContain(shown);
+    },
+  );
+});
 
 test.skipIf(!realKubectl)("README's backend answers kubectl", async () => {
   const server = await serve(
-    `${serving[0]?.code.trim()} --port 0`,
+    `${typed.find(isServing)?.code.trim()} --port 0`,
     join(place, "project"),
     environment,
   );
@@ -109,6 +113,15 @@ test("pnpm installs the tarballs as docs/installing.md says", { timeout }, async
   expect(code, output).toBe(0);
   expect(output).toMatch(/^ok +etcd:/m);
 });
+
+/** npm's tasks are for the clone. The other blocks are for a project next to it. */
+function isForClone({ code }: CodeBlock): boolean {
+  return /^npm (start|run) /.test(code);
+}
+
+function isServing({ code }: CodeBlock): boolean {
+  return code.startsWith("npx engenho serve ");
+}
 
 function shell(script: string, directory: string): ReturnType<typeof runCommand> {
   return runCommand("bash", ["-euc", script], join(place, directory), environment, timeout);

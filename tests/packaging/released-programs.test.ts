@@ -1,57 +1,46 @@
-/** Programs written for a release work with the current tarballs. */
+/**
+ * The last release's templates, examples and flags work with the current tarballs. pages.test.ts
+ * and readme.test.ts run the code of its pages, including the examples that their READMEs start.
+ */
 
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { cpSync, globSync, readFileSync } from "node:fs";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { delimiter, dirname, join } from "node:path";
 import {
+  bun,
   etcd,
-  type Mysql,
+  findServer,
+  minio,
   mysql,
-  type Postgres,
   postgres,
+  runtimeVariables,
   serverForTests,
   startEtcd,
+  startMinio,
   startMysql,
   startPostgres,
+  startValkey,
+  valkey,
 } from "@engenho/testbed";
 import { afterAll, beforeAll, expect, inject, test } from "vitest";
-import { standardRecordings } from "../../tools/release/recordings.ts";
+import { python } from "../programs/support.ts";
 import { runCommand } from "../run-command.ts";
-import {
-  firstRelease,
-  makeReleasedProject,
-  releaseDirectory,
-  releaseNames,
-} from "./released-project.ts";
-import { partWith, quickMode } from "./suite-part.ts";
+import { makeReleasedProject, programs, releasedPages } from "./released-project.ts";
+import { partWith, vitestPart } from "./suite-part.ts";
 
 const repository = join(import.meta.dirname, "../..");
-const server = await serverForTests(etcd);
-const mysqlServer = await serverForTests(mysql);
-const postgresServer = await serverForTests(postgres);
-/** For the templates that need a server. Undefined if that server is missing. */
-const databases: Record<string, Mysql | Postgres | undefined> = {
-  sql: mysqlServer && (await startMysql(mysqlServer)),
-  postgres: postgresServer && (await startPostgres(postgresServer)),
-};
-afterAll(async () => {
-  for (const database of Object.values(databases)) await database?.close();
-});
 
 // Only for a run that hangs. The suite has its own limits.
 const timeout = 1_800_000;
 
-const isSoak = process.env["SOAK"] === "true";
-
 /** The soak's runs of the suite take minutes each, and wait for most of that time. */
-const ofSuite = { timeout, concurrent: isSoak };
+const ofSuite = { timeout, concurrent: process.env["SOAK"] === "true" };
 
-const programs: Readonly<Record<string, string>> = {
-  conformance: "node_modules/@engenho/conformance/dist/cli/bin.js",
-  engenho: "node_modules/@engenho/cli/dist/bin.js",
-  "engenho-fs": "node_modules/@engenho/backend-fs/dist/cli/bin.js",
-};
+/** Reaches each call of a driver. */
+const part = [...partWith("CORE-08[02]", "WATCH-003", "SNAP-014", "EXT-001"), "--timeout=120"];
+
+const conformance = "node_modules/.bin/conformance";
 
 let project: string;
 
@@ -69,162 +58,195 @@ test("every export is there, and the programs' types are right", { timeout }, as
     exactOptionalPropertyTypes: true,
     skipLibCheck: true,
     module: "nodenext",
-    target: "es2024",
+    target: "es2026",
     lib: ["esnext"],
     allowImportingTsExtensions: true,
     types: ["node"],
     typeRoots: [join(repository, "node_modules/@types")],
   };
-  // That folder imports the testbed, which is not published.
-  const exclude = ["node_modules", "examples/raft-cluster/test"];
+  // That example needs Bun's types.
+  const exclude = ["node_modules", "examples/bun-sqlite"];
   await writeFile(join(project, "tsconfig.json"), JSON.stringify({ compilerOptions, exclude }));
-  await expectToRun("tsc", ["--project", "."]);
+  await expectToRun(["tsc", "--project", "."]);
 });
 
-test("every subcommand and option is there", { timeout }, async () => {
+test("every subcommand and flag is offered", { timeout }, async () => {
   const commands: Readonly<Record<string, readonly string[]>> = JSON.parse(
-    readFileSync(join(firstRelease, "commands.json"), "utf8"),
+    readFileSync(join(programs, "commands.json"), "utf8"),
   );
-  for (const [command, words] of Object.entries(commands)) {
-    const help = await helpOf(command);
-    const offered = [...help.matchAll(/^ {2}(\S+)/gm)].map(([, word]) => word);
-    expect(offered, command).toEqual(expect.arrayContaining([...words]));
+  for (const [command, flags] of Object.entries(commands)) {
+    const help = await expectToRun([...`node_modules/.bin/${command}`.split(" "), "--help"]);
+    expect(help.split(/[\s,]+/), command).toEqual(expect.arrayContaining([...flags]));
   }
 });
 
-test.for(releaseNames.filter((name) => name !== "001-c9df5b3a"))(
-  "the %s release's flags are offered",
-  { timeout },
-  async (release) => {
-    const commands: Readonly<Record<string, readonly string[]>> = JSON.parse(
-      readFileSync(join(releaseDirectory(release), "commands.json"), "utf8"),
-    );
-    for (const [command, flags] of Object.entries(commands)) {
-      const help = await helpOf(command);
-      expect(help.split(/[\s,]+/), command).toEqual(expect.arrayContaining([...flags]));
-    }
+/** The folders that the tests below run, each with its server if it needs one. */
+const runs = [
+  { folder: "templates/backend", expectToWork: runWithVitest },
+  {
+    folder: "templates/log",
+    expectToWork: () => runPlugin("templates/log", "my-backend:./log.db"),
   },
-);
-
-test("the backends are conformant", ofSuite, async () => {
-  const program = "node_modules/@engenho/conformance/dist/cli/bin.js";
-  const examples = ["custom-backend", "plain-backend"];
-  const subjects = examples.map((name) => `examples/${name}/conformance.ts`);
-  // Of the durability profile, one requirement for each subject hook is enough.
-  const forHooks = "DUR-0(02|03|12)";
-  const selection = [...partWith(forHooks), "--skip", `/^(?!${forHooks})DUR-/`];
-  await expectToRun("node", [program, ...subjects, "--timeout=120", "--lives=1", ...selection]);
-});
-
-test.for([
-  [
-    "plugin",
-    [
-      "sqlite:./shop.db",
-      "--backend",
-      "sqlite=./003-1e87bca0/programs/plugin.ts",
-      ...partWith("DUR-00[23]"),
-    ],
-  ],
-  ["subject", ["./003-1e87bca0/programs/sqlite-subject.ts", "--filter", "/^(DUR|EXT)-/"]],
-  [
-    "driver program",
-    ["--exec", "python3 003-1e87bca0/programs/driver.py", "--filter", "/-00[1-4]/"],
-  ],
-] as const)("the third release's %s is conformant", ofSuite, async ([, args]) => {
-  const program = "node_modules/@engenho/conformance/dist/cli/bin.js";
-  await expectToRun("node", [program, ...args, ...quickMode]);
-});
-
-test("the fourth release's withPolling driver is conformant", ofSuite, async () => {
-  const program = "node_modules/@engenho/conformance/dist/cli/bin.js";
-  const subject = ["sqlite:./polled.db", "--backend", "sqlite=./004-1ba4795f/programs/plugin.ts"];
-  await expectToRun("node", [program, ...subject, ...partWith("EXT-0(0.|17)"), ...quickMode]);
-});
-
-test("the fifth release's batchWrites driver is conformant", ofSuite, async () => {
-  const program = "node_modules/@engenho/conformance/dist/cli/bin.js";
-  const subject = [
-    "my-backend:./batched.db",
-    "--backend",
-    "my-backend=./005-a429b29b/programs/plugin.ts",
-  ];
-  await expectToRun("node", [program, ...subject, ...partWith("CONC-0(01|13|17)"), ...quickMode]);
-});
-
-test("the fifth release's list of known failures still covers its bug", ofSuite, async () => {
-  const program = "node_modules/@engenho/conformance/dist/cli/bin.js";
-  const args = readFileSync(releaseDirectory("005-a429b29b/data/known-failure.json"), "utf8");
-  await expectToRun("node", [program, "./005-a429b29b/programs/known-bug.ts", ...JSON.parse(args)]);
-});
-
-/** By content, so that a template which several releases share runs once. */
-const templates = new Map<string, { release: string; template: string }>();
-for (const { name: release, directory } of standardRecordings(repository))
-  for (const template of readdirSync(join(directory, "programs")))
-    // That one drops a statement's values, so it can only read (recorded-servers.test.ts).
-    if (release !== "007-d9d656e7" || template !== "postgres")
-      templates.set(contentOf(join(directory, "programs", template)), { release, template });
-
-/** Reaches each call of a driver. The rest of a smoke run would repeat the newest template's. */
-const ofOlderTemplates = partWith("CORE-08[02]", "WATCH-003", "SNAP-014", "EXT-001");
-
-test.for([...templates.values()])(
-  "the template $template of the release $release is conformant",
-  ofSuite,
-  async ({ release, template }, { skip }) => {
-    const database = databases[template];
-    if (template in databases && database === undefined) skip();
-    // Until 0.3.0, this template had a driver for a directory.
-    const hasDriver = existsSync(releaseDirectory(`${release}/programs/${template}/driver.ts`));
-    const needsEtcd = template === "object-store" && !hasDriver;
-    if (needsEtcd && server === undefined) skip();
-    await using cluster = needsEtcd && server ? await startEtcd({ server }) : undefined;
-    const url = cluster === undefined ? database?.address : `${cluster.endpoints[0]}/shop`;
-    const address = url?.replace(/^\w+/, "my-backend") ?? `my-backend:./${release}-${template}`;
-    const program = "node_modules/@engenho/conformance/dist/cli/bin.js";
-    const backend = `my-backend=./${release}/programs/${template}/plugin.ts`;
-    const isSmoke = release === releaseNames.at(-1) && !isSoak;
-    const size = isSmoke ? ["--smoke"] : ["--quick", ...ofOlderTemplates];
-    await expectToRun("node", [program, address, "--backend", backend, ...size]);
+  {
+    folder: "templates/python",
+    expectToWork: () => runProgram(`${python} templates/python/driver.py`),
   },
-);
+  { folder: "templates/go", expectToWork: runInGo },
+  {
+    folder: "templates/object-store",
+    server: etcd,
+    expectToWork: async () => {
+      await using cluster = await startEtcd({ server: await findServer(etcd) });
+      await runTemplate("object-store", `${cluster.endpoints[0]}/shop`);
+    },
+  },
+  {
+    folder: "templates/sql",
+    server: mysql,
+    expectToWork: async () => {
+      await using database = await startMysql(await findServer(mysql));
+      await runTemplate("sql", database.address);
+    },
+  },
+  {
+    folder: "templates/postgres",
+    server: postgres,
+    expectToWork: async () => {
+      await using database = await startPostgres(await findServer(postgres));
+      await runTemplate("postgres", database.address);
+    },
+  },
+  {
+    folder: "examples/driver-programs",
+    expectToWork: () => runProgram(`${python} examples/driver-programs/shared.py`),
+  },
+  {
+    folder: "examples/etcd-log",
+    server: etcd,
+    expectToWork: async () => {
+      await using cluster = await startEtcd({ server: await findServer(etcd) });
+      const address = `${cluster.endpoints[0]}/shop`.replace("http", "etcd-log");
+      await runPlugin("examples/etcd-log", address);
+    },
+  },
+  {
+    folder: "examples/mysql",
+    server: mysql,
+    expectToWork: async () => {
+      await using database = await startMysql(await findServer(mysql));
+      await runPlugin("examples/mysql", database.address);
+    },
+  },
+  {
+    folder: "examples/redis",
+    server: valkey,
+    expectToWork: async () => {
+      await using server = await startValkey(await findServer(valkey));
+      await expectToRun([conformance, "./examples/redis/conformance.ts", ...part], {
+        REDIS_STORE: `redis://127.0.0.1:${server.port}/shop`,
+      });
+    },
+  },
+  {
+    folder: "examples/s3",
+    server: minio,
+    expectToWork: async () => {
+      await using server = await startMinio(await findServer(minio));
+      const address = `s3://${server.bucket}/shop?endpoint=http://127.0.0.1:${server.port}`;
+      await runPlugin("examples/s3", `${address}&poll=250ms`, server.environment);
+    },
+  },
+  { folder: "examples/bun-sqlite", server: bun, expectToWork: runOnBun },
+  { folder: "examples/manifests", expectToWork: () => applyManifests("examples/manifests") },
+  { folder: "examples/shop", expectToWork: () => applyManifests("examples/shop") },
+  { folder: "examples/cluster", expectToWork: useClusterFile },
+  { folder: "examples/serve", expectToWork: expectFlagsOfUnit },
+];
 
-test("the programs' own tests pass", { timeout }, async () => {
-  // Leaves out the conformance tests, which the previous test has run.
-  const files = ["examples/opentelemetry", "examples/plain-backend/test/plain"];
-  await expectToRun("vitest", ["run", "--root", ".", "--testTimeout", String(timeout), ...files]);
+test.for(runs)("$folder works", ofSuite, async ({ server, expectToWork }, { skip }) => {
+  skip(server !== undefined && (await serverForTests(server)) === undefined);
+  await expectToWork();
 });
 
-test.skipIf(server === undefined)(
-  "the cluster of three does what it did",
-  { timeout },
-  async () => {
-    const output = await expectToRun("node", ["examples/raft-cluster/main.ts", server?.path ?? ""]);
-    const readme = readFileSync(join(firstRelease, "examples/raft-cluster/README.md"), "utf8");
-    const [, shown] = /^```text\n(.+?)^```$/ms.exec(readme) ?? [];
-    expect(output).toBe(shown);
-  },
-);
+test("every template and example is run, here or by its README", () => {
+  const byReadme = releasedPages("examples/*/README.md").map(({ path }) => dirname(path));
+  const folders = globSync("{templates,examples}/*", { cwd: programs });
+  expect([...runs.map(({ folder }) => folder), ...byReadme].toSorted()).toEqual(folders.toSorted());
+});
 
-const helpTexts = new Map<string, string>();
+test("a recorded list of known failures still covers its bug", ofSuite, async () => {
+  const recording = join(repository, "tests/released/005-a429b29b");
+  cpSync(join(recording, "programs"), join(project, ".known"), { recursive: true });
+  const args = JSON.parse(readFileSync(join(recording, "data/known-failure.json"), "utf8"));
+  await expectToRun([conformance, "./.known/known-bug.ts", ...args]);
+});
 
-async function helpOf(command: string): Promise<string> {
-  const [name = "", ...subcommand] = command.split(" ");
-  const args = [programs[name] ?? name, ...subcommand, "--help"];
-  const text = helpTexts.get(command) ?? (await expectToRun("node", args));
-  helpTexts.set(command, text);
-  return text;
+async function runWithVitest(): Promise<void> {
+  const template = join(project, "templates/backend");
+  cpSync(join(template, "vitest.ts"), join(template, "conformance.test.ts"));
+  await expectToRun(["vitest", "run", "--root", template, ...vitestPart], {
+    TEST_ADDRESS: `my-backend:${join(project, "backend")}`,
+  });
 }
 
-function contentOf(directory: string): string {
-  const files = readdirSync(directory).toSorted();
-  return JSON.stringify(files.map((file) => [file, readFileSync(join(directory, file), "utf8")]));
+async function runTemplate(name: string, url: string): Promise<void> {
+  await expectToRun([conformance, `./templates/${name}/conformance.ts`, ...part], {
+    TEST_ADDRESS: url.replace(/^\w+/, "my-backend"),
+  });
+}
+
+async function runPlugin(folder: string, address: string, variables?: object): Promise<void> {
+  const backend = `${address.split(":")[0]}=./${folder}/src/plugin.ts`;
+  await expectToRun([conformance, address, "--backend", backend, ...part], variables);
+}
+
+async function runProgram(command: string): Promise<void> {
+  await expectToRun([conformance, "--exec", command, ...part]);
+}
+
+async function runInGo(): Promise<void> {
+  await expectToRun(["go", "build", "-C", "templates/go", "-trimpath", "-o", "driver", "."], {
+    PATH: [process.env["PATH"], "/usr/local/go/bin"].join(delimiter),
+    CGO_ENABLED: "0",
+  });
+  await runProgram("templates/go/driver");
+}
+
+async function runOnBun(): Promise<void> {
+  const { path } = await findServer(bun);
+  const subject = ["sqlite:./shop", "--backend", "sqlite=./examples/bun-sqlite/plugin.ts"];
+  await expectToRun([path, conformance, ...subject, ...part], runtimeVariables(project));
+}
+
+async function applyManifests(folder: string): Promise<void> {
+  // These need the definitions of other projects.
+  for (const file of globSync(join(project, folder, "{certificate-*,*.knative.*}"))) await rm(file);
+  const store = ["--store", `./stores/${folder}`];
+  await expectToRun(["node_modules/.bin/engenho", "apply", "-f", folder, ...store]);
+  const listed = await expectToRun(["node_modules/.bin/engenho", "get", "deploy", "-A", ...store]);
+  expect(listed).toContain("web");
+}
+
+async function useClusterFile(): Promise<void> {
+  const store = ["--store", "examples/cluster/cluster.yaml#batch"];
+  const manifests = ["-f", "examples/cluster/jobs"];
+  await expectToRun(["node_modules/.bin/engenho", "apply", ...manifests, ...store]);
+  const listed = await expectToRun(["node_modules/.bin/engenho", "get", "jobs.nomad", ...store]);
+  expect(listed).toContain("report");
+}
+
+async function expectFlagsOfUnit(): Promise<void> {
+  const unit = readFileSync(join(project, "examples/serve/engenho.service"), "utf8");
+  const flags = /^ExecStart=engenho serve .*/m.exec(unit)?.[0].match(/--[\w-]+/g);
+  const help = await expectToRun(["node_modules/.bin/engenho", "serve", "--help"]);
+  expect(flags?.filter((flag) => !help.includes(flag))).toEqual([]);
 }
 
 /** Returns the command's output. */
-async function expectToRun(file: string, args: readonly string[]): Promise<string> {
-  const { code, output } = await runCommand(file, args, project, process.env, timeout);
-  expect(code, `${file} ${args.join(" ")}:\n${output}`).toBe(0);
+async function expectToRun(command: readonly string[], variables: object = {}): Promise<string> {
+  const [file = "", ...args] = command;
+  const environment = { ...process.env, ...variables };
+  const { code, output } = await runCommand(file, args, project, environment, timeout);
+  expect(code, `${command.join(" ")}:\n${output}`).toBe(0);
   return output;
 }

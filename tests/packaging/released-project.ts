@@ -1,52 +1,49 @@
-/** Builds a project with the released programs and the current tarballs. */
+/** The programs of the last release, and a project that has them with the current tarballs. */
 
-import { cpSync, globSync, realpathSync } from "node:fs";
-import { mkdir, symlink } from "node:fs/promises";
-import { dirname, join } from "node:path";
-import { allRecordings } from "../../tools/release/recordings.ts";
+import { cpSync, existsSync, globSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { releasedPrograms } from "../../tools/release/recordings.ts";
+import { type CodeBlock, codeBlocks } from "../../tools/workspace/code-blocks.ts";
 import type { PackedPackage } from "../../tools/workspace/pack-packages.ts";
+import { linkPackages } from "./link-packages.ts";
 
 const repository = join(import.meta.dirname, "../..");
 
-/** The recorded interface, programs and data of a release. They never change. */
-export function releaseDirectory(name: string): string {
-  return join(repository, "tests/released", name);
+export const programs: string = releasedPrograms(repository);
+
+/** A page's path in the repository, and the blocks that a reader types. */
+export interface Page {
+  readonly path: string;
+  readonly blocks: readonly CodeBlock[];
 }
 
-export const releaseNames: readonly string[] = allRecordings(repository).map(({ name }) => name);
-
-export const firstRelease: string = releaseDirectory("001-c9df5b3a");
-
-/**
- * Copies the released programs and the packages into a directory. Third-party packages are links
- * into the workspace.
- */
 export async function makeReleasedProject(
   directory: string,
   packages: readonly PackedPackage[],
 ): Promise<void> {
-  const modules = join(directory, "node_modules");
-  for (const { name, contents } of packages)
-    cpSync(contents, join(modules, name), { recursive: true });
-  for (const [name, path] of othersPackages()) {
-    const link = join(modules, name);
-    await mkdir(dirname(link), { recursive: true });
-    await symlink(path, link);
-  }
-  cpSync(join(firstRelease, "examples"), join(directory, "examples"), { recursive: true });
-  for (const folder of globSync("*/{exports,programs}", { cwd: releaseDirectory(".") }))
-    cpSync(releaseDirectory(folder), join(directory, folder), { recursive: true });
+  await linkPackages(directory, packages);
+  writeFileSync(join(directory, "package.json"), '{ "private": true, "type": "module" }');
+  for (const folder of ["examples", "exports", "templates"])
+    cpSync(join(programs, folder), join(directory, folder), { recursive: true });
 }
 
-/** The third-party dependencies of all packages and examples, by name. */
-function othersPackages(): ReadonlyMap<string, string> {
-  const links = globSync("{packages,examples}/*/node_modules/{[!@.]*,@*/*}", { cwd: repository });
-  const named = links.map(
-    (link) =>
-      [
-        link.slice(link.indexOf("node_modules/") + "node_modules/".length),
-        realpathSync(join(repository, link)),
-      ] as const,
+export function releasedPages(pattern: string): readonly Page[] {
+  const pages = join(programs, "pages");
+  return globSync(pattern, { cwd: pages })
+    .toSorted()
+    .map((path) => ({ path, blocks: typedBlocks(join(pages, path)) }));
+}
+
+/** Whether today's page lacks one of these blocks. If it has all, its own test runs them. */
+export function hasChanged({ path, blocks }: Page): boolean {
+  const file = join(repository, path);
+  const current = existsSync(file) ? typedBlocks(file) : [];
+  return !blocks.every(({ code, mode }) =>
+    current.some((block) => block.code === code && block.mode === mode),
   );
-  return new Map(named.filter(([name]) => !name.startsWith("@engenho/")));
+}
+
+export function typedBlocks(file: string): readonly CodeBlock[] {
+  const all = codeBlocks(readFileSync(file, "utf8"));
+  return all.filter(({ language }) => language === "ts" || language === "sh");
 }

@@ -1,12 +1,20 @@
-/** The current exports are compatible with the types of each release. */
+/** The current exports are compatible with the types of the last release. */
 
-import { cpSync, globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import {
+  cpSync,
+  globSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, inject, test } from "vitest";
 import { unpackTypes } from "../../tools/release/packed-types.ts";
 import { runCommand } from "../run-command.ts";
-import { releaseDirectory, releaseNames } from "./released-project.ts";
+import { programs } from "./released-project.ts";
 
 let directory: string;
 
@@ -23,28 +31,26 @@ beforeAll(() => {
 afterAll(() => rmSync(directory, { recursive: true }));
 
 /*
- * Each entry point's module must be assignable to its released type. An option or Driver method
- * that became required fails this, and so does a result type that became wider.
+ * Each promised export must be assignable to its released type. An option or Driver method that
+ * became required fails this, and so does a result type that became wider.
  */
-test.each(releaseNames)("entry points have the types of the %s release", async (name) => {
-  const then = join(directory, name, "node_modules/@engenho");
-  unpackTypes(releaseDirectory(name), join(directory, name, "node_modules"));
-  makeComparable(name);
-  const entryPoints = globSync("*/package.json", { cwd: then }).flatMap((path) => {
-    const manifest = JSON.parse(readFileSync(join(then, path), "utf8"));
-    return Object.keys(manifest.exports).map((subpath) => join(manifest.name, subpath));
-  });
-  expect(entryPoints).toContain("@engenho/sdk/tracing");
-  const lines = entryPoints.map((specifier, i) => `export * as m${i} from "${specifier}";\n`);
-  for (const release of ["now", name])
+test("the exports have the types of the last release", async () => {
+  unpackTypes(programs, join(directory, "then/node_modules"));
+  makeComparable("then");
+  const entryPoints = readdirSync(join(programs, "exports"));
+  expect(entryPoints).toContain("sdk-tracing.ts");
+  const lines = entryPoints.map((file, i) => `export * as m${i} from "./${file}";\n`);
+  for (const release of ["now", "then"]) {
+    cpSync(join(programs, "exports"), join(directory, release), { recursive: true });
     writeFileSync(join(directory, release, "index.ts"), lines.join(""));
+  }
   const comparisons = entryPoints.map(
     (_, i) => `export const m${i}: typeof then.m${i} = now.m${i};\n`,
   );
-  const imports = `import * as now from "./now/index.ts";\nimport type * as then from "./${name}/index.ts";\n`;
+  const imports = `import * as now from "./now/index.ts";\nimport type * as then from "./then/index.ts";\n`;
   writeFileSync(join(directory, "compare.ts"), imports + comparisons.join(""));
 
-  const language = ["--noEmit", "--strict", "--target", "es2024", "--lib", "esnext"];
+  const language = ["--noEmit", "--strict", "--target", "es2026", "--lib", "esnext"];
   const modules = ["--module", "nodenext", "--allowImportingTsExtensions", "--skipLibCheck"];
   const types = join(import.meta.dirname, "../../node_modules/@types");
   const args = [...language, ...modules, "--types", "node", "--typeRoots", types, "compare.ts"];

@@ -3,8 +3,7 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { type CommandResult, runCommand } from "../run-command.ts";
-import type { CodeBlock } from "./code-blocks.ts";
-import { oldestNode } from "./oldest-node.ts";
+import type { CodeBlock } from "../../tools/workspace/code-blocks.ts";
 import { commandPart, vitestPart, withPart } from "./suite-part.ts";
 
 const modules = join(import.meta.dirname, "../../node_modules");
@@ -28,8 +27,7 @@ function fileName({ code, line }: CodeBlock): string {
 
 /**
  * Runs `sh` in bash. Type-checks `ts` strictly, and then runs it: with the conformance command if
- * it exports a subject, with vitest if it declares tests, and otherwise with the oldest supported
- * Node.
+ * it exports a subject, with vitest if it declares tests, and otherwise with Node.
  */
 export async function runBlock(block: CodeBlock, reader: Reader): Promise<CommandResult> {
   const code = reader.rewrite(block.code);
@@ -57,7 +55,7 @@ export async function runBlock(block: CodeBlock, reader: Reader): Promise<Comman
   const command = /^export default /m.test(code)
     ? ["node_modules/.bin/conformance", `./${name}`, ...commandPart]
     : [name];
-  return runCommand(oldestNode, command, directory, environment);
+  return runCommand(process.execPath, command, directory, environment);
 }
 
 /**
@@ -80,7 +78,7 @@ function checkTypes(name: string, directory: string): Promise<CommandResult> {
     "--noEmit",
     "--strict",
     "--target",
-    "es2024",
+    "es2026",
     "--lib",
     "esnext",
   ];

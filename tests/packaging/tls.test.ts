@@ -15,9 +15,7 @@ import * as testbed from "@engenho/testbed";
 import { afterAll, beforeAll, describe, expect, inject, onTestFinished, test } from "vitest";
 import { runCommand } from "../run-command.ts";
 import { type Certificate, issue, joined } from "./certificates.ts";
-import { previousNode } from "./previous-node.ts";
-import { oldestNode } from "./oldest-node.ts";
-import { makeReleasedProject } from "./released-project.ts";
+import { linkPackages } from "./link-packages.ts";
 
 /** What the server presents, and what the client is given. */
 interface SetUp {
@@ -123,9 +121,7 @@ const bun = await testbed.serverForTests(testbed.bun);
 const deno = await testbed.serverForTests(testbed.deno);
 
 const runtimes = [
-  ["the oldest Node", oldestNode],
-  ["this Node", process.execPath],
-  ["the previous Node", previousNode],
+  ["Node", process.execPath],
   ...(bun ? [["Bun", bun.path] as const] : []),
   ...(deno ? [["Deno", deno.path] as const] : []),
 ] as const;
@@ -140,7 +136,7 @@ function openWith(runtime: string, args: readonly string[], variables: NodeJS.Pr
 }
 
 beforeAll(async () => {
-  await makeReleasedProject(directory, inject("packedPackages"));
+  await linkPackages(directory, inject("packedPackages"));
   fileWith("open.mjs", program);
   // Deno imports only what the project declares.
   const names = ["mysql2", ...inject("packedPackages").map(({ name }) => name)];

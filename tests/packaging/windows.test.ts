@@ -12,7 +12,7 @@ import { freePorts } from "@engenho/testbed";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { expectCommandsToWork } from "../platforms/directory-commands.ts";
 import type { CommandResult } from "../run-command.ts";
-import { codeBlocks } from "./code-blocks.ts";
+import { codeBlocks } from "../../tools/workspace/code-blocks.ts";
 import { installTarballs } from "./install-tarballs.ts";
 import { partWith, quickMode } from "./suite-part.ts";
 import { Wine } from "./wine.ts";

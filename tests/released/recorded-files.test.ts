@@ -4,18 +4,21 @@ import { join } from "node:path";
 import { openStore } from "@engenho/cli";
 import { decodeSnapshotFile, snapshotWithFacts } from "@engenho/sdk/internal";
 import { describe, expect, test } from "vitest";
-import { standardRecordings } from "../../tools/release/recordings.ts";
+import { releasedPrograms, standardRecordings } from "../../tools/release/recordings.ts";
+import { backendsOf } from "../../tools/release/store-plugins.ts";
 import { directoryWith, expectWholeAndWritable, readData } from "./recorded-data.ts";
 
-const recordings = standardRecordings(join(import.meta.dirname, "../.."));
+const repository = join(import.meta.dirname, "../..");
+const templates = join(releasedPrograms(repository), "templates");
 
-describe.for(recordings)("the release $name", ({ directory }) => {
+describe.for(standardRecordings(repository))("the release $name", ({ directory }) => {
   const stores = readData(directory, "files");
 
   function opener(name: string, address: string = stores[name].address) {
     const { files, program } = stores[name];
     const root = directoryWith(files);
-    const backends = [`my-backend=${directory}/programs/${program}/plugin.ts`];
+    // Up to 0.3.0, that template kept its objects in files.
+    const backends = backendsOf(program === "object-store" ? "object-files" : program, templates);
     return () => openStore(address.replace("ROOT", root), { backends });
   }
 

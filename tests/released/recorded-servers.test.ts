@@ -9,10 +9,12 @@ import type { StoreBackend } from "@engenho/sdk";
 import { mysql, postgres, serverForTests, startMysql, startPostgres } from "@engenho/testbed";
 import { afterAll, assert, describe, expect, test } from "vitest";
 import { Client } from "../../packages/etcd-face/test/client.ts";
-import { standardRecordings } from "../../tools/release/recordings.ts";
+import { releasedPrograms, standardRecordings } from "../../tools/release/recordings.ts";
+import { backendsOf, currentTemplates } from "../../tools/release/store-plugins.ts";
 import { expectSnapshot, expectWholeAndWritable, readData } from "./recorded-data.ts";
 
 const repository = join(import.meta.dirname, "../..");
+const releasedTemplates = join(releasedPrograms(repository), "templates");
 const mysqlServer = await serverForTests(mysql);
 const postgresServer = await serverForTests(postgres);
 
@@ -48,14 +50,13 @@ async function expectCounted(address: string): Promise<void> {
 }
 
 describe.for(standardRecordings(repository))("the release $name", ({ directory }) => {
-  test.skipIf(!mysqlServer)("its SQL tables open with its template and today's", async () => {
+  test.skipIf(!mysqlServer)("its SQL tables open with both templates", async () => {
     const { dump, snapshot } = readData(directory, "sql");
     assert(tables);
     const address = tables.address.replace(/^\w+/, "my-backend");
-    const current = join(repository, "packages/conformance/templates/sql/src");
-    for (const template of [join(directory, "programs/sql"), current]) {
+    for (const templates of [releasedTemplates, currentTemplates]) {
       await tables.sql(`DROP DATABASE shop; CREATE DATABASE shop; ${dump}`);
-      const backends = [`my-backend=${template}/plugin.ts`];
+      const backends = backendsOf("sql", templates);
       await expectWholeAndWritable(() => openStore(address, { backends, create: false }), snapshot);
     }
   });
@@ -77,32 +78,25 @@ describe.for(standardRecordings(repository))("the release $name", ({ directory }
   });
 });
 
-/** Its PostgreSQL template drops a statement's values. */
-const withoutValues = "007-d9d656e7";
-
-const withPostgresTemplate = standardRecordings(repository).filter(
-  ({ name, directory }) =>
-    name !== withoutValues && existsSync(join(directory, "programs/postgres")),
+const withPostgresTemplate = standardRecordings(repository).filter(({ directory }) =>
+  existsSync(join(directory, "data/postgres-template.json.gz")),
 );
 
-const currentTemplate = join(repository, "packages/conformance/templates/postgres/src");
-
-function openWith(template: string, address: string): Promise<StoreBackend> {
+function openWith(templates: string, address: string): Promise<StoreBackend> {
   return openStore(address.replace(/^\w+/, "my-backend"), {
-    backends: [`my-backend=${template}/plugin.ts`],
+    backends: backendsOf("postgres", templates),
     create: false,
   });
 }
 
 test.skipIf(!postgresServer).for(withPostgresTemplate)(
-  "the PostgreSQL template of the release $name shares its tables with today's",
+  "the last release's PostgreSQL template and today's share the tables of $name",
   async ({ directory }) => {
     const { dump, snapshot } = readData(directory, "postgres-template");
     const address = await loadDump(dump);
-    const released = join(directory, "programs/postgres");
     for (const [writer, reader] of [
-      [released, currentTemplate],
-      [currentTemplate, released],
+      [releasedTemplates, currentTemplates],
+      [currentTemplates, releasedTemplates],
     ] as const) {
       await using other = await openWith(reader, address);
       await expectWholeAndWritable(() => openWith(writer, address), snapshot);
@@ -111,14 +105,3 @@ test.skipIf(!postgresServer).for(withPostgresTemplate)(
     }
   },
 );
-
-test.skipIf(!postgresServer)("the PostgreSQL template of 0.1.0 only reads its tables", async () => {
-  const directory = join(import.meta.dirname, withoutValues);
-  const { dump, snapshot } = readData(directory, "postgres-template");
-  const address = await loadDump(dump);
-  await using reader = await openWith(join(directory, "programs/postgres"), address);
-  const restoring = reader.restore(Buffer.from(snapshot, "base64"));
-  await expect(restoring).rejects.toMatchObject({ code: "internal", outcome: "none" });
-  await expectWholeAndWritable(() => openWith(currentTemplate, address), snapshot);
-  expect((await reader.list("Secret", "shop", "json")).items).toHaveLength(1);
-});

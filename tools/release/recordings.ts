@@ -15,10 +15,15 @@ export interface Release {
   readonly requirements: Readonly<Record<string, string>>;
 }
 
-/** One folder of tests/released. */
+/** The folder of tests/released that has the data of one release. */
 export interface Recording {
   readonly name: string;
   readonly directory: string;
+}
+
+/** The folder with the programs, exports and flags of the last release. */
+export function releasedPrograms(repository: string): string {
+  return join(repository, "tests/released/programs");
 }
 
 /** Returns every recording, including those that are older than the recorder. Oldest first. */
@@ -27,7 +32,7 @@ export function allRecordings(repository: string): readonly Recording[] {
   return readdirSync(parent)
     .toSorted()
     .map((name) => ({ name, directory: join(parent, name) }))
-    .filter(({ directory }) => existsSync(join(directory, "commands.json")));
+    .filter(({ directory }) => existsSync(join(directory, "data")));
 }
 
 /** Returns those that the recorder has written, which all have the same layout. Oldest first. */

@@ -20,7 +20,7 @@ export async function releaseBlockers(repository: string): Promise<string[]> {
   const changes = await runOrThrow("git", ["status", "--porcelain"], repository);
   if (changes !== "") reasons.push("not everything is committed: what is published must be in git");
   if (newestRelease(repository)?.packagesTree !== (await packagesTreeOf(repository)))
-    reasons.push("these packages are not recorded: run npm run record, and commit its folder");
+    reasons.push("these packages are not recorded: run npm run record, and commit tests/released");
   for (const { directory, manifest } of publishedPackages(repository)) {
     if (/not\s+on\s+npm/.test(readFileSync(join(directory, "README.md"), "utf8"))) {
       reasons.push(`the README of ${manifest.name} says that it is not on npm: remove that`);

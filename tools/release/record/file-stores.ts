@@ -6,6 +6,8 @@ import { openStore } from "@engenho/cli";
 import { createInMemoryBackend, type SnapshotFacts, type StoreBackend } from "@engenho/sdk";
 import { encodeSnapshotFile, snapshotWithFacts } from "@engenho/sdk/internal";
 import { createObjectStoreBackend } from "@engenho/sdk/object-store";
+import { openObjects } from "../../../tests/object-files/driver.ts";
+import { backendsOf } from "../store-plugins.ts";
 import { fill, manifestOf, snapshotOf } from "./content.ts";
 
 /** Times are in microseconds, because revisions are made of them. Bytes are in base64. */
@@ -16,7 +18,7 @@ type RecordedFile =
 interface RecordedStore {
   /** `ROOT` stands for the directory with the files. */
   readonly address: string;
-  /** The folder of `programs` whose plugin has the scheme `my-backend`. */
+  /** The plugin that has the scheme `my-backend`, as `backendsOf` names it. */
   readonly program: string;
   readonly files: Readonly<Record<string, RecordedFile>>;
   readonly snapshot: string;
@@ -29,7 +31,7 @@ interface RecordedStore {
 type Open = (address: string) => Promise<StoreBackend>;
 
 interface Recipe extends Pick<RecordedStore, "address" | "program"> {
-  readonly write: (open: Open, root: string, programs: string) => Promise<void>;
+  readonly write: (open: Open, root: string) => Promise<void>;
 }
 
 const recipes: Readonly<Record<string, Recipe>> = {
@@ -51,16 +53,13 @@ const recipes: Readonly<Record<string, Recipe>> = {
 };
 
 /** Returns the stores by their names. */
-export async function recordFileStores(
-  programs: string,
-  scratch: string,
-): Promise<Record<string, RecordedStore>> {
+export async function recordFileStores(scratch: string): Promise<Record<string, RecordedStore>> {
   const stores: Record<string, RecordedStore> = {};
   for (const [name, { address, program, write }] of Object.entries(recipes)) {
     const root = fs.mkdtempSync(join(scratch, "store-"));
-    const backends = [`my-backend=${join(programs, program, "plugin.ts")}`];
+    const backends = backendsOf(program);
     const open: Open = (text) => openStore(text.replace("ROOT", root), { backends });
-    await write(open, root, programs);
+    await write(open, root);
     const files = filesOf(root);
     await using store = await open(address);
     const { bytes, facts } = await snapshotWithFacts(store);
@@ -119,9 +118,8 @@ function mixAfterMove(scheme: string): Recipe {
 }
 
 /** The last commit is replaced under a running writer, whose next commit does not follow. */
-async function passStrayCommit(_: Open, root: string, programs: string): Promise<void> {
+async function passStrayCommit(_: Open, root: string): Promise<void> {
   const directory = join(root, "objects");
-  const { openObjects } = await import(join(programs, "object-files/driver.ts"));
   // A handle that polls might notice the replacement before it writes.
   const open = (): Promise<StoreBackend> =>
     createObjectStoreBackend(openObjects(directory), { name: "objects", pollMs: Infinity });

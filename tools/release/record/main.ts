@@ -1,7 +1,7 @@
-/** Records the last commit as a release, in a new folder of tests/released. */
+/** Records the last commit as a release, in tests/released. */
 
-import { cpSync, globSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { mkdirSync, mkdtempDisposableSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { readManifest } from "../../workspace/published-packages.ts";
 import { runOrThrow } from "../../workspace/run-or-throw.ts";
 import {
@@ -10,9 +10,11 @@ import {
   packagesTreeOf,
   recordingOfVersion,
   type Release,
+  releasedPrograms,
 } from "../recordings.ts";
 import { recordCommands, requirementLevels } from "./commands.ts";
 import { recordData } from "./data.ts";
+import { recordPrograms } from "./programs.ts";
 import { recordTypes } from "./types.ts";
 
 const repository = join(import.meta.dirname, "../../..");
@@ -38,35 +40,28 @@ if ((await git("status", "--porcelain", "--", "packages")) !== "") {
   const number = `${allRecordings(repository).length + 1}`.padStart(3, "0");
   const name = `${number}-${commit.slice(0, 8)}`;
   await record(name);
-  console.log(`Recorded tests/released/${name}. Commit it.`);
+  console.log(`Recorded ${name} and its programs. Commit tests/released.`);
 }
 
+/** Adds the release's data, and replaces the programs of the release before it. */
 async function record(name: string): Promise<void> {
-  const directory = join(repository, "tests/released", name);
-  mkdirSync(directory);
-  try {
-    recordTypes(repository, directory, name);
-    recordTemplates(join(directory, "programs"));
-    await recordData(directory);
-    const requirements = await requirementLevels(repository);
-    const release: Release = { version, commit, packagesTree, requirements };
-    writeJson(join(directory, "release.json"), release);
-    // This comes last, because it marks the folder as a recording.
-    writeJson(join(directory, "commands.json"), await recordCommands(repository));
-  } catch (error) {
-    rmSync(directory, { recursive: true });
-    throw error;
-  }
-}
+  // Nothing in tests/released changes until all has worked. A rename needs the same filesystem.
+  using draft = mkdtempDisposableSync(join(repository, "node_modules/.recording-"));
+  const programs = join(draft.path, "programs");
+  const recording = join(draft.path, name);
+  for (const directory of [programs, recording]) mkdirSync(directory);
 
-/** The plugins that `conformance init` writes stand for the programs of the release's users. */
-function recordTemplates(programs: string): void {
-  const templates = join(repository, "packages/conformance/templates");
-  for (const source of globSync("*/src", { cwd: templates }))
-    cpSync(join(templates, source), join(programs, dirname(source)), { recursive: true });
-  // The object-store template needs a server. Its predecessor writes the same log to files.
-  const inFiles = join(repository, "tests/released/009-1cbf1451/programs/object-store");
-  cpSync(inFiles, join(programs, "object-files"), { recursive: true });
+  recordTypes(repository, programs, name);
+  await recordPrograms(repository, programs);
+  writeJson(join(programs, "commands.json"), await recordCommands(repository));
+  await recordData(recording);
+  const requirements = await requirementLevels(repository);
+  const release: Release = { version, commit, packagesTree, requirements };
+  writeJson(join(recording, "release.json"), release);
+
+  rmSync(releasedPrograms(repository), { recursive: true });
+  renameSync(programs, releasedPrograms(repository));
+  renameSync(recording, join(repository, "tests/released", name));
 }
 
 function writeJson(path: string, value: object): void {

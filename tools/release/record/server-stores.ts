@@ -14,6 +14,7 @@ import {
 } from "@engenho/testbed";
 import { Client } from "../../../packages/etcd-face/test/client.ts";
 import { runOrThrow } from "../../workspace/run-or-throw.ts";
+import { backendsOf } from "../store-plugins.ts";
 import { fill, manifestOf, snapshotOf } from "./content.ts";
 
 interface RecordedDatabase {
@@ -35,9 +36,9 @@ interface RecordedPostgres extends RecordedDatabase {
 }
 
 /** The tables of `createSqlPlugin`, as the SQL template writes them on MySQL. */
-export async function recordSqlTables(programs: string): Promise<RecordedDatabase> {
+export async function recordSqlTables(): Promise<RecordedDatabase> {
   await using database = await startMysql(await findServer(mysql));
-  const backends = [`my-backend=${join(programs, "sql/plugin.ts")}`];
+  const backends = backendsOf("sql");
   await using store = await openStore(database.address.replace("mysql", "my-backend"), {
     backends,
   });
@@ -46,9 +47,9 @@ export async function recordSqlTables(programs: string): Promise<RecordedDatabas
 }
 
 /** The same tables, as the PostgreSQL template writes them. */
-export async function recordPostgresTemplate(programs: string): Promise<RecordedDatabase> {
+export async function recordPostgresTemplate(): Promise<RecordedDatabase> {
   await using database = await startPostgres(await findServer(postgres));
-  const backends = [`my-backend=${join(programs, "postgres/plugin.ts")}`];
+  const backends = backendsOf("postgres");
   await using store = await openStore(database.address.replace(/^\w+/, "my-backend"), { backends });
   await fill(store);
   return { dump: await pgDump(database), snapshot: await snapshotOf(store) };

@@ -13,20 +13,20 @@ interface EntryPoint {
 }
 
 /** Writes the types, and in `exports` a program that names every export of each entry point. */
-export function recordTypes(repository: string, recording: string, name: string): void {
+export function recordTypes(repository: string, programs: string, name: string): void {
   const types = new Map<string, string>();
   const packages = publishedPackages(repository);
   // TypeScript treats packages of equal name and version as one, so this version is never released.
   const entryPoints = packages.flatMap((one) => recordManifest(one, types, `0.0.0-r${name}`));
   const program = ts.createProgram(
     entryPoints.map(({ declarations }) => declarations),
-    { module: ts.ModuleKind.NodeNext, target: ts.ScriptTarget.ES2024, types: [] },
+    { module: ts.ModuleKind.NodeNext, target: ts.ScriptTarget.ESNext, types: [] },
   );
 
-  mkdirSync(join(recording, "exports"));
+  mkdirSync(join(programs, "exports"));
   for (const entryPoint of entryPoints) {
     const file = `${entryPoint.specifier.replace("@engenho/", "").replaceAll("/", "-")}.ts`;
-    writeFileSync(join(recording, "exports", file), reexportAll(program, entryPoint));
+    writeFileSync(join(programs, "exports", file), reexportAll(program, entryPoint));
   }
   for (const { fileName } of program.getSourceFiles()) {
     for (const { directory, manifest } of packages) {
@@ -35,7 +35,7 @@ export function recordTypes(repository: string, recording: string, name: string)
         types.set(join(manifest.name, path), readFileSync(fileName, "utf8"));
     }
   }
-  packTypes(recording, types);
+  packTypes(programs, types);
 }
 
 function recordManifest(

@@ -12,7 +12,7 @@ const root = resolve(import.meta.dirname, "../../../..");
 const sources = {
   driver: ["examples/custom-backend", "sqlite-backend.ts"],
   log: ["packages/conformance/templates/log/src", "driver.ts"],
-  objects: ["tests/released/009-1cbf1451/programs/object-store", "driver.ts"],
+  objects: ["tests/object-files", "driver.ts"],
   program: ["examples/driver-programs", "shared.py"],
 } as const;
 
