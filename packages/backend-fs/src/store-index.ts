@@ -67,9 +67,7 @@ export class StoreIndex {
     this.#canonicalUnsynced.delete(path);
     const key = referenceKey(ref);
     this.#elsewhere.set(path, key);
-    const strays = this.#strays.get(key);
-    if (strays === undefined) this.#strays.set(key, new Set([path]));
-    else strays.add(path);
+    this.#strays.getOrInsert(key, new Set()).add(path);
   }
 
   /**

@@ -85,11 +85,11 @@ export class Sources {
 
   #sourceFor(kind: ServedKind, namespace: string | undefined): Source {
     const key = `${kind.kind}/${namespace ?? ""}`;
-    const source =
-      this.#sources.get(key) ??
-      new Source(kind, namespace, this.#parts, () => this.#reopenWatches());
+    const source = this.#sources.getOrInsertComputed(
+      key,
+      () => new Source(kind, namespace, this.#parts, () => this.#reopenWatches()),
+    );
     source.kind = kind;
-    this.#sources.set(key, source);
     return source;
   }
 

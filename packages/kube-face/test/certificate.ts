@@ -1,7 +1,7 @@
 /** Keys and certificates for tests, made by openssl. */
 
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { mkdtempDisposableSync, readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
@@ -11,18 +11,17 @@ interface KeyPair {
 }
 
 function opensslRequest(...args: string[]): KeyPair {
-  const directory = mkdtempSync(join(tmpdir(), "engenho-face-"));
-  try {
-    const key = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes"];
-    const files = ["-keyout", "key.pem", "-out", "cert.pem", "-subj", "/CN=face"];
-    execFileSync("openssl", ["req", ...args, ...key, ...files], { cwd: directory, stdio: "pipe" });
-    return {
-      cert: readFileSync(join(directory, "cert.pem"), "utf8"),
-      key: readFileSync(join(directory, "key.pem"), "utf8"),
-    };
-  } finally {
-    rmSync(directory, { recursive: true });
-  }
+  using directory = mkdtempDisposableSync(join(tmpdir(), "engenho-face-"));
+  const key = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes"];
+  const files = ["-keyout", "key.pem", "-out", "cert.pem", "-subj", "/CN=face"];
+  execFileSync("openssl", ["req", ...args, ...key, ...files], {
+    cwd: directory.path,
+    stdio: "pipe",
+  });
+  return {
+    cert: readFileSync(join(directory.path, "cert.pem"), "utf8"),
+    key: readFileSync(join(directory.path, "key.pem"), "utf8"),
+  };
 }
 
 /** A self-signed certificate for 127.0.0.1. */

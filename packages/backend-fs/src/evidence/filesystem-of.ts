@@ -14,8 +14,8 @@ export async function filesystemOf(directory: string): Promise<string> {
   if (isWindows) return "unknown";
   const { type } = await statfs(directory);
   if (process.platform !== "darwin") return filesystemName(type);
-  if (!namesOnMac.has(type)) namesOnMac.set(type, askMount(directory));
-  return (await namesOnMac.get(type)) ?? filesystemName(type);
+  const name = await namesOnMac.getOrInsertComputed(type, () => askMount(directory));
+  return name ?? filesystemName(type);
 }
 
 async function askMount(directory: string): Promise<string | undefined> {

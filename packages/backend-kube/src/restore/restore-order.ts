@@ -79,8 +79,7 @@ export function writeAfter(
   earlier: ResourceRef,
 ): void {
   const { predecessors } = ranksOf(restored);
-  const key = referenceKey(later);
-  predecessors.set(key, [...(predecessors.get(key) ?? []), earlier]);
+  predecessors.getOrInsert(referenceKey(later), []).push(earlier);
 }
 
 function stageOf({ kind }: ResourceRef): number {
@@ -88,14 +87,12 @@ function stageOf({ kind }: ResourceRef): number {
 }
 
 function ranksOf(restored: readonly StoredEntry[]): Ranks {
-  const ranks = ranksBySnapshot.get(restored) ?? new Ranks(restored);
-  ranksBySnapshot.set(restored, ranks);
-  return ranks;
+  return ranksBySnapshot.getOrInsertComputed(restored, () => new Ranks(restored));
 }
 
 class Ranks {
   /** What an entry must follow besides its owners, by key. */
-  readonly predecessors = new Map<string, readonly ResourceRef[]>();
+  readonly predecessors = new Map<string, ResourceRef[]>();
   readonly #entries: ReadonlyMap<string, StoredEntry>;
   readonly #ranks = new Map<string, number>();
 

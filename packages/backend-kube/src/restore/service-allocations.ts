@@ -106,8 +106,7 @@ async function readAllocations(
   const services = restoredSpecs(snapshot, "Service");
   const wantedBy = new Map<Allocation, ResourceRef[]>();
   for (const { ref, spec } of services) {
-    for (const allocation of allocationsOf(spec))
-      wantedBy.set(allocation, [...(wantedBy.get(allocation) ?? []), ref]);
+    for (const allocation of allocationsOf(spec)) wantedBy.getOrInsert(allocation, []).push(ref);
   }
   const restored = new Map(services.map(({ ref, spec }) => [referenceKey(ref), spec]));
   return { holders, wantedBy, restored };

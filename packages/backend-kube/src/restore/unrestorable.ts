@@ -16,8 +16,9 @@ export function restoreWarnings(sources: Sources): Readonly<Record<string, reado
   for (const { kind, objects } of sources.all) {
     for (const { ref, content } of objects) {
       if (content?.type !== "put" || content.entry.envelope.length <= assuredBodyBytes) continue;
-      const isRestorable = verdicts.get(content.entry) ?? fits(content.entry, kind);
-      verdicts.set(content.entry, isRestorable);
+      const isRestorable = verdicts.getOrInsertComputed(content.entry, () =>
+        fits(content.entry, kind),
+      );
       if (isRestorable) continue;
       warnings.push(
         `${formatReference(ref)} has grown too large for this store, which could not restore a snapshot with it; ` +

@@ -36,8 +36,10 @@ export function leasePool(
   tls: (() => ConnectionOptions) | undefined,
 ): PoolLease {
   const key = `${route} ${size}`;
-  const pool = pools.get(key) ?? { agent: createAgent(size, tls), leases: new Set<PoolLease>() };
-  pools.set(key, pool);
+  const pool = pools.getOrInsertComputed(key, () => ({
+    agent: createAgent(size, tls),
+    leases: new Set<PoolLease>(),
+  }));
   const lease: PoolLease = {
     agent: pool.agent,
     release() {

@@ -35,11 +35,7 @@ export function outlineOf(payload: Uint8Array): HclOutline {
   const tokens = newSection();
   const rest = newSection();
   const definitions = new Map<string, Section>();
-  const definition = (name: string): Section => {
-    const section = definitions.get(name) ?? newSection();
-    definitions.set(name, section);
-    return section;
-  };
+  const definition = (name: string): Section => definitions.getOrInsertComputed(name, newSection);
   let outer = { type: "", label: "" };
   let innerStart = 0;
   let argument: { section: Section; start: number; blank: string | undefined };

@@ -52,12 +52,10 @@ export class ClusterIds {
 
   /** Concurrent callers share one request. */
   #update(endpoint: string, deadline: number): Promise<void> {
-    const request =
-      this.#requests.get(endpoint) ??
+    return this.#requests.getOrInsertComputed(endpoint, () =>
       this.#request(endpoint, deadline)
         .then((id) => void this.#ids.set(endpoint, id))
-        .finally(() => this.#requests.delete(endpoint));
-    this.#requests.set(endpoint, request);
-    return request;
+        .finally(() => this.#requests.delete(endpoint)),
+    );
   }
 }

@@ -4,7 +4,7 @@
 
 import { execFile } from "node:child_process";
 import { createHash } from "node:crypto";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempDisposableSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { batched } from "../batched.ts";
@@ -106,19 +106,15 @@ function logNameOf(name: string): string {
 async function verify(
   files: ReadonlyMap<string, Request>,
 ): Promise<ReadonlyMap<string, readonly Remark[]>> {
-  const directory = mkdtempSync(join(tmpdir(), "engenho-unit-"));
-  try {
-    for (const [name, { text }] of files) writeFileSync(join(directory, name), text);
-    const paths = [...files.keys()].map((name) => join(directory, name));
-    // Without the machine's other units, the analysis takes a fifth of the time.
-    const { log } = await analyze(["verify", "--man=no", ...paths], {
-      SYSTEMD_UNIT_PATH: directory,
-    });
-    const remarks = log.split("\n").flatMap((line) => parseRemark(line, directory));
-    return Map.groupBy(remarks, ({ name }) => logNameOf(name));
-  } finally {
-    rmSync(directory, { recursive: true });
-  }
+  using directory = mkdtempDisposableSync(join(tmpdir(), "engenho-unit-"));
+  for (const [name, { text }] of files) writeFileSync(join(directory.path, name), text);
+  const paths = [...files.keys()].map((name) => join(directory.path, name));
+  // Without the machine's other units, the analysis takes a fifth of the time.
+  const { log } = await analyze(["verify", "--man=no", ...paths], {
+    SYSTEMD_UNIT_PATH: directory.path,
+  });
+  const remarks = log.split("\n").flatMap((line) => parseRemark(line, directory.path));
+  return Map.groupBy(remarks, ({ name }) => logNameOf(name));
 }
 
 /**

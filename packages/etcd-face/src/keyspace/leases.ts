@@ -43,7 +43,7 @@ export class Leases {
       keys?.delete(key);
       if (keys?.size === 0) this.#keys.delete(before.lease);
     }
-    if (lease !== 0) this.#keys.set(lease, (this.#keys.get(lease) ?? new Set<string>()).add(key));
+    if (lease !== 0) this.#keys.getOrInsertComputed(lease, () => new Set()).add(key);
   }
 
   /** The keys whose lease has expired. */

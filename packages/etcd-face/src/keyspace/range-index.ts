@@ -22,9 +22,11 @@ export class RangeIndex<Range extends KeyRange> {
 
   add(range: Range): void {
     const prefix = prefixOf(range);
-    const byPrefix = this.#byLength.get(prefix.length) ?? new Map<string, Set<Range>>();
-    this.#byLength.set(prefix.length, byPrefix);
-    byPrefix.set(prefix, (byPrefix.get(prefix) ?? new Set<Range>()).add(range));
+    const byPrefix = this.#byLength.getOrInsertComputed(
+      prefix.length,
+      () => new Map<string, Set<Range>>(),
+    );
+    byPrefix.getOrInsertComputed(prefix, () => new Set()).add(range);
     this.#size++;
   }
 

@@ -5,9 +5,6 @@
 
 type Fields = Record<string, unknown>;
 
-/** TypeScript does not declare this function of Node 22 yet. */
-const { rawJSON } = JSON as unknown as { readonly rawJSON: (text: string) => unknown };
-
 /** Finds every number that a double may not keep as it is written, and some strings. */
 const inexactNumber = /[:,[]\s*-?\d(?:\d{15}|\d*[.eE])/;
 
@@ -90,5 +87,5 @@ function isFields(value: unknown): value is Fields {
 function keepDigits(_name: string, value: unknown, context?: { source?: string }): unknown {
   const source = context?.source;
   const isExact = typeof value !== "number" || source === undefined || source === `${value}`;
-  return isExact ? value : rawJSON(source);
+  return isExact ? value : JSON.rawJSON(source);
 }

@@ -60,7 +60,7 @@ export class Gate {
   #begin<T>(mode: Mode, task: () => Promise<T>): Promise<T> {
     this.#active[mode] += 1;
     // A third-party part may throw synchronously, which must still release the lock.
-    const running = (async () => task())();
+    const running = Promise.try(task);
     const leave = (): void => {
       this.#active[mode] -= 1;
       this.#admit();

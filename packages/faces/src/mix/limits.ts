@@ -34,8 +34,7 @@ export function withLargestSizes(
 /** @throws BackendError `too_large` or `unsupported_format`, with the resource and the part. */
 export function checkFits(part: StoreBackend, { ref, envelope }: SnapshotEntry): void {
   const capabilities = capabilitiesFor(part, ref);
-  const domain = domains.get(capabilities) ?? new Domain(capabilities);
-  domains.set(capabilities, domain);
+  const domain = domains.getOrInsertComputed(capabilities, () => new Domain(capabilities));
   const { format, payload } = decodeEnvelope(envelope);
   try {
     if (format !== undefined) domain.format(format, ref.kind);

@@ -99,14 +99,11 @@ const typeShapes = new Map<string, Shape>();
 function typeShape(type: string): Shape {
   const fields = jsonFieldsOf(type);
   if (fields === undefined) return { isAtomic: true };
-  let shape = typeShapes.get(type);
-  if (shape === undefined) {
+  return typeShapes.getOrInsertComputed(type, () => {
     const shapes = new Map([...fields].map(([name, field]) => [name, fieldShape(field)]));
     const timestamps = [...fields.values()].filter(isPlainTimestamp).map(({ name }) => `f:${name}`);
-    shape = { isAtomic: isAtomicType(type), field: (name) => shapes.get(name), timestamps };
-    typeShapes.set(type, shape);
-  }
-  return shape;
+    return { isAtomic: isAtomicType(type), field: (name) => shapes.get(name), timestamps };
+  });
 }
 
 function isPlainTimestamp({ name, type, isPointer }: Field): boolean {
@@ -149,12 +146,9 @@ const schemaShapes = new WeakMap<object, Shape>();
 
 function schemaShape(schema: Json | undefined): Shape {
   if (!isObject(schema)) return untyped;
-  let shape = schemaShapes.get(schema);
-  if (shape === undefined) {
-    shape = schema["type"] === "array" ? listShape(schema) : objectShape(schema);
-    schemaShapes.set(schema, shape);
-  }
-  return shape;
+  return schemaShapes.getOrInsertComputed(schema, () =>
+    schema["type"] === "array" ? listShape(schema) : objectShape(schema),
+  );
 }
 
 function objectShape(schema: Json): Shape {

@@ -16,11 +16,9 @@ export function claimsOf(kind: Kind, object: CachedObject | undefined): readonly
   const isService = isBuiltIn(kind, "Service");
   if (object === undefined || !(isService || isBuiltIn(kind, "CustomResourceDefinition")))
     return [];
-  const claims =
-    known.get(object) ??
-    (isService ? addressClaims(shownObject(kind, object)) : nameClaims(object.stored));
-  known.set(object, claims);
-  return claims;
+  return known.getOrInsertComputed(object, () =>
+    isService ? addressClaims(shownObject(kind, object)) : nameClaims(object.stored),
+  );
 }
 
 /** Returns whether any object but this one has a claim. The cache is read at the first call. */

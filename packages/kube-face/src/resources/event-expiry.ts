@@ -94,8 +94,6 @@ export class EventExpiry {
       .filter((time) => time <= Date.now());
     // Timestamps are cut to whole seconds, and an Event must not go early.
     if (times.length > 0) return Math.max(...times) + 1_000;
-    const firstSeen = this.#firstSeen.get(event) ?? Date.now();
-    this.#firstSeen.set(event, firstSeen);
-    return firstSeen;
+    return this.#firstSeen.getOrInsert(event, Date.now());
   }
 }

@@ -41,15 +41,12 @@ interface Default {
 const declaredDefaults = new WeakMap<JsonObject, readonly Default[]>();
 
 function defaultsOf(schema: JsonObject): readonly Default[] {
-  let defaults = declaredDefaults.get(schema);
-  if (defaults === undefined) {
-    defaults = Object.entries(objectAt(schema, "properties")).flatMap(([name, field]) => {
+  return declaredDefaults.getOrInsertComputed(schema, () =>
+    Object.entries(objectAt(schema, "properties")).flatMap(([name, field]) => {
       const value = at(field, "default");
       return value === undefined ? [] : [{ name, value, bytes: name.length + checkValue(value) }];
-    });
-    declaredDefaults.set(schema, defaults);
-  }
-  return defaults;
+    }),
+  );
 }
 
 export function withCustomDefaults(object: JsonObject, rootSchema: Json | undefined): JsonObject {

@@ -51,15 +51,12 @@ const known = new Map<string, readonly Field[]>();
 export function fieldsOf(type: string): readonly Field[] | undefined {
   const text = texts.get(type);
   if (text === undefined) return undefined;
-  let fields = known.get(type);
-  if (fields === undefined) {
-    fields = text
+  return known.getOrInsertComputed(type, () =>
+    text
       .split(" ")
       .filter((word) => word.includes(":"))
-      .map(readField);
-    known.set(type, fields);
-  }
-  return fields;
+      .map(readField),
+  );
 }
 
 const byName = new Map<string, ReadonlyMap<string, Field>>();
@@ -70,16 +67,12 @@ const byName = new Map<string, ReadonlyMap<string, Field>>();
 export function jsonFieldsOf(type: string): ReadonlyMap<string, Field> | undefined {
   const fields = fieldsOf(type);
   if (fields === undefined) return undefined;
-  let found = byName.get(type);
-  if (found === undefined) {
-    found = new Map(
-      fields.flatMap((field) =>
-        field.name === "" ? [...(jsonFieldsOf(field.type) ?? [])] : [[field.name, field] as const],
-      ),
+  return byName.getOrInsertComputed(type, () => {
+    const entries = fields.flatMap((field) =>
+      field.name === "" ? [...(jsonFieldsOf(field.type) ?? [])] : [[field.name, field] as const],
     );
-    byName.set(type, found);
-  }
-  return found;
+    return new Map(entries);
+  });
 }
 
 /** The name of a kind's type. The type of a custom kind is unknown. */

@@ -1,6 +1,9 @@
 /** JSON values. Numbers that a double cannot hold exactly keep their source text. */
 
-/** The result of `JSON.rawJSON`. `JSON.stringify` writes its text unchanged. */
+/**
+ * The result of `JSON.rawJSON`. It is not `RawJSON`, because users compile these declarations with
+ * a `lib` of their own.
+ */
 interface ExactNumber {
   readonly rawJSON: string;
 }
@@ -10,16 +13,6 @@ export type Json = string | number | boolean | null | ExactNumber | readonly Jso
 export interface JsonObject {
   [key: string]: Json | undefined;
 }
-
-/** TypeScript's libraries do not declare JSON source text access yet. */
-const exact = JSON as unknown as {
-  parse(
-    text: string,
-    reviver: (key: string, value: Json, context: { readonly source?: string }) => Json,
-  ): Json;
-  rawJSON(text: string): ExactNumber;
-  isRawJSON(value: unknown): value is ExactNumber;
-};
 
 /**
  * Matches a number that may lose precision or change its notation when it is parsed as a double. It
@@ -31,16 +24,16 @@ const longNumber = /(?:^|[\s:,[])-?(?:\d{16}|\d+\.\d{15}|[\d.]+[eE]|[\d.]{17})/;
 /** @throws SyntaxError */
 export function parseJson(text: string): Json {
   if (!longNumber.test(text)) return JSON.parse(text) as Json;
-  return exact.parse(text, (_, value, { source }) =>
+  return JSON.parse(text, (_, value: Json, { source }) =>
     typeof value === "number" && source !== undefined && String(value) !== source
-      ? exact.rawJSON(source)
+      ? JSON.rawJSON(source)
       : value,
-  );
+  ) as Json;
 }
 
 export function isObject(value: unknown): value is JsonObject {
   return (
-    typeof value === "object" && value !== null && !Array.isArray(value) && !exact.isRawJSON(value)
+    typeof value === "object" && value !== null && !Array.isArray(value) && !JSON.isRawJSON(value)
   );
 }
 
@@ -62,7 +55,7 @@ export function isSame(a: Json | undefined, b: Json | undefined): boolean {
       keys.every((key) => Object.hasOwn(b, key) && isSame(a[key], b[key]))
     );
   }
-  return exact.isRawJSON(a) && exact.isRawJSON(b) && a.rawJSON === b.rawJSON;
+  return JSON.isRawJSON(a) && JSON.isRawJSON(b) && a.rawJSON === b.rawJSON;
 }
 
 /** JSON with sorted keys. Equal values give equal strings, so the result can be a Map key. */
@@ -148,5 +141,5 @@ export function withMetadata(object: JsonObject, fields: JsonObject): JsonObject
 export function jsonTypeOf(value: Json): string {
   if (value === null) return "null";
   if (isList(value)) return "array";
-  return exact.isRawJSON(value) ? "number" : typeof value;
+  return JSON.isRawJSON(value) ? "number" : typeof value;
 }

@@ -52,7 +52,6 @@ class SettingsNodeBuilder extends NodeBuilder {
 
   override put(mapping: MappingBuilder, key: Node, value: ManifestValue, start: number): void {
     super.put(mapping, key, value, start);
-    const keys = this.offsets.get(mapping.members) ?? new Map<ManifestValue, number>();
-    this.offsets.set(mapping.members, keys.set(this.value(key), start));
+    this.offsets.getOrInsertComputed(mapping.members, () => new Map()).set(this.value(key), start);
   }
 }

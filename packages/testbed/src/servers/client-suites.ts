@@ -5,7 +5,7 @@
 
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
-import { mkdir, mkdtemp, rename, rm } from "node:fs/promises";
+import { mkdir, mkdtempDisposable, rename } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { cacheDirectory } from "./cache-directory.ts";
@@ -87,13 +87,9 @@ export async function cached(
   if (existsSync(directory)) return directory;
   if (process.env["CI"] !== "true") return undefined;
   await mkdir(cache, { recursive: true });
-  const unfinished = await mkdtemp(`${directory}.unfinished-`);
-  try {
-    await fill(unfinished);
-    // Another process may have built the same entry in the meantime.
-    if (!existsSync(directory)) await rename(unfinished, directory);
-  } finally {
-    await rm(unfinished, { recursive: true, force: true });
-  }
+  await using unfinished = await mkdtempDisposable(`${directory}.unfinished-`);
+  await fill(unfinished.path);
+  // Another process may have built the same entry in the meantime.
+  if (!existsSync(directory)) await rename(unfinished.path, directory);
   return directory;
 }

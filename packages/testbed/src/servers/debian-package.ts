@@ -1,7 +1,7 @@
 /** Extracts a server from its Debian package. Installing the package would start a service. */
 
 import { existsSync } from "node:fs";
-import { mkdtemp, readdir, rename, rm } from "node:fs/promises";
+import { mkdtempDisposable, readdir, rename } from "node:fs/promises";
 import { join } from "node:path";
 import { cacheDirectory, withDirectoryLock } from "./cache-directory.ts";
 import { mustRun, runProgram } from "./run-program.ts";
@@ -33,17 +33,13 @@ export async function unpackDebian(
   const unpacked = join(place, version.replaceAll(/[^\w.+-]/g, "_"));
   await withDirectoryLock(place, async () => {
     if (existsSync(unpacked)) return;
-    const fresh = await mkdtemp(join(place, "unfinished-"));
-    try {
-      const name = `${debian.package}=${version}`;
-      await mustRun("apt-get", ["download", name], { cwd: fresh, timeoutMs: 300_000 });
-      const [archive = ""] = await readdir(fresh);
-      const tree = join(fresh, "tree");
-      await mustRun("dpkg-deb", ["--extract", join(fresh, archive), tree]);
-      await rename(tree, unpacked);
-    } finally {
-      await rm(fresh, { recursive: true, force: true });
-    }
+    await using fresh = await mkdtempDisposable(join(place, "unfinished-"));
+    const name = `${debian.package}=${version}`;
+    await mustRun("apt-get", ["download", name], { cwd: fresh.path, timeoutMs: 300_000 });
+    const [archive = ""] = await readdir(fresh.path);
+    const tree = join(fresh.path, "tree");
+    await mustRun("dpkg-deb", ["--extract", join(fresh.path, archive), tree]);
+    await rename(tree, unpacked);
   });
   return join(unpacked, debian.program);
 }

@@ -1,7 +1,7 @@
 /** Directories of extracted packages, which are built once and kept in the cache. */
 
 import { existsSync } from "node:fs";
-import { mkdtemp, rename, rm } from "node:fs/promises";
+import { mkdtempDisposable, rename } from "node:fs/promises";
 import { join } from "node:path";
 import { cacheDirectory, withDirectoryLock } from "../servers/cache-directory.ts";
 
@@ -20,13 +20,9 @@ export async function cachedTree(
   const tree = join(place, version);
   await withDirectoryLock(place, async () => {
     if (existsSync(tree)) return;
-    const scratch = await mkdtemp(join(place, "unfinished-"));
-    try {
-      await build(join(scratch, "tree"), scratch);
-      await rename(join(scratch, "tree"), tree);
-    } finally {
-      await rm(scratch, { recursive: true, force: true });
-    }
+    await using scratch = await mkdtempDisposable(join(place, "unfinished-"));
+    await build(join(scratch.path, "tree"), scratch.path);
+    await rename(join(scratch.path, "tree"), tree);
   });
   return tree;
 }

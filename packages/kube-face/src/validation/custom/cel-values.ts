@@ -39,14 +39,9 @@ export class CelConverter {
     if (typeof value === "string") return fromString(value, textAt(schema, "format"));
     if (jsonTypeOf(value) === "number") return fromNumber(plainText(value), schema);
     const container = value as object;
-    let converted = this.#converted.get(container);
-    if (converted === undefined) {
-      converted = isList(value)
-        ? this.#convertList(value, schema)
-        : this.#convertObject(value, schema);
-      this.#converted.set(container, converted);
-    }
-    return converted;
+    return this.#converted.getOrInsertComputed(container, () =>
+      isList(value) ? this.#convertList(value, schema) : this.#convertObject(value, schema),
+    );
   }
 
   #convertList(list: readonly Json[], schema: Json | undefined): CelInput {

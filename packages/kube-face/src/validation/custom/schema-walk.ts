@@ -67,10 +67,7 @@ const ruleFlags = new WeakMap<JsonObject, boolean>();
 
 /** Whether the schema, or any schema nested in it, has CEL rules. */
 export function hasRules(schema: JsonObject): boolean {
-  let found = ruleFlags.get(schema);
-  if (found === undefined) {
-    found = [...schemasIn(schema, "")].some((one) => "x-kubernetes-validations" in one.schema);
-    ruleFlags.set(schema, found);
-  }
-  return found;
+  return ruleFlags.getOrInsertComputed(schema, () =>
+    [...schemasIn(schema, "")].some((one) => "x-kubernetes-validations" in one.schema),
+  );
 }

@@ -14,9 +14,7 @@ function rawKeyOf(mapping: object, key: string): unknown {
 }
 
 function setRawKey(mapping: object, key: string, raw: unknown): void {
-  const keys = rawKeys.get(mapping) ?? new Map<string, unknown>();
-  keys.set(key, raw);
-  rawKeys.set(mapping, keys);
+  rawKeys.getOrInsertComputed(mapping, () => new Map()).set(key, raw);
 }
 
 export class MappingBuilder {

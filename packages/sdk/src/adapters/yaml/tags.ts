@@ -89,7 +89,7 @@ export function withTag(tag: string, text: string): Node | undefined {
 /** Decodes `!!binary` data. It must be UTF-8, because JSON cannot hold other bytes. */
 function binaryText(base64: string): ExplicitString | undefined {
   if (!/^[A-Za-z0-9+/]*={0,2}$/.test(base64) || base64.length % 4 !== 0) return undefined;
-  const bytes = Uint8Array.from(atob(base64), (character) => character.charCodeAt(0));
+  const bytes = Uint8Array.fromBase64(base64);
   try {
     const decoder = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
     return new ExplicitString(decoder.decode(bytes));

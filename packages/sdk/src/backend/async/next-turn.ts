@@ -1,8 +1,9 @@
 /** Yields to the event loop, so that timers and I/O can run. */
 
 /**
- * Node has setImmediate. Browsers need MessageChannel, because they clamp timers. Both are captured
- * at import, so that fake timers installed later cannot stall the SDK.
+ * Node has setImmediate. MessageChannel alone would cost a single writer about a tenth more CPU
+ * time, but browsers need it, because they clamp timers. Both are captured at import, so that fake
+ * timers installed later cannot stall the SDK.
  */
 const { setImmediate: found, MessageChannel: Channel } = globalThis as Partial<typeof globalThis>;
 

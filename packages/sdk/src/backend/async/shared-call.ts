@@ -43,7 +43,7 @@ export class SharedCall<T> {
   }
 
   #run(): Promise<T> {
-    const result = (async () => this.#call())();
+    const result = Promise.try(this.#call);
     this.#running = result;
     const end = (): void => {
       if (this.#running === result) this.#running = undefined;

@@ -25,12 +25,7 @@ export class TimeSlices {
 
   /** Returns the instance shared by all work on this clock. */
   static of(clock: Clock): TimeSlices {
-    let slices = TimeSlices.#byClock.get(clock);
-    if (slices === undefined) {
-      slices = new TimeSlices(clock);
-      TimeSlices.#byClock.set(clock, slices);
-    }
-    return slices;
+    return TimeSlices.#byClock.getOrInsertComputed(clock, () => new TimeSlices(clock));
   }
 
   private constructor(clock: Clock) {

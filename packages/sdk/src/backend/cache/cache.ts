@@ -135,16 +135,14 @@ export class EntryCache {
 
   /** Returns the indexes for a reference, creating them if necessary. */
   #placeOf({ kind, namespace = "" }: ResourceRef): Place {
-    let kindIndex = this.#kinds.get(kind);
-    if (kindIndex === undefined) {
-      kindIndex = { namespaces: new Map(), sorted: undefined };
-      this.#kinds.set(kind, kindIndex);
-    }
-    let index = kindIndex.namespaces.get(namespace);
-    if (index === undefined) {
-      index = { byName: undefined, sorted: [] };
-      kindIndex.namespaces.set(namespace, index);
-    }
+    const kindIndex = this.#kinds.getOrInsertComputed(kind, () => ({
+      namespaces: new Map(),
+      sorted: undefined,
+    }));
+    const index = kindIndex.namespaces.getOrInsertComputed(namespace, () => ({
+      byName: undefined,
+      sorted: [],
+    }));
     return { kindIndex, index };
   }
 }

@@ -5,8 +5,7 @@ import type { Revision } from "../../contract/index.ts";
 /** Returns a random id for one opening of a store, short enough to read in messages. */
 export function newEpoch(): string {
   // Not randomUUID, which a browser has only in a secure context.
-  const bytes = crypto.getRandomValues(new Uint8Array(10));
-  return Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join("");
+  return crypto.getRandomValues(new Uint8Array(10)).toHex();
 }
 
 /** Generates revisions of the form `<epoch>-<counter>`. */

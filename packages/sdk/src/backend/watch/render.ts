@@ -60,15 +60,9 @@ export class Renderer {
 
   /** Returns an entry's labels, parsing its body only once. */
   labels(entry: Entry): ReadonlyMap<string, string> {
-    let labels = this.#labels.get(entry);
-    if (labels === undefined) {
-      labels = manifestLabels(
-        payloadOf(entry),
-        this.#adapters.find(this.#ownFormat(entry) ?? "native"),
-      );
-      this.#labels.set(entry, labels);
-    }
-    return labels;
+    return this.#labels.getOrInsertComputed(entry, () =>
+      manifestLabels(payloadOf(entry), this.#adapters.find(this.#ownFormat(entry) ?? "native")),
+    );
   }
 
   #positioned(entry: Entry): Entry {
@@ -101,12 +95,10 @@ export class Renderer {
 
   #ownFormat(entry: Entry): ResourceFormat | undefined {
     if (entry.format !== undefined) return entry.format === "native" ? undefined : entry.format;
-    let format = this.#detected.get(entry);
-    if (format === undefined) {
+    const format = this.#detected.getOrInsertComputed(entry, () => {
       const complete = (declared: ResourceRef): ResourceRef => this.#domain.reference(declared);
-      format = detectFormat(payloadOf(entry), entry.ref, this.#adapters, complete) ?? "opaque";
-      this.#detected.set(entry, format);
-    }
+      return detectFormat(payloadOf(entry), entry.ref, this.#adapters, complete) ?? "opaque";
+    });
     return format === "opaque" ? undefined : format;
   }
 }

@@ -48,9 +48,7 @@ export class Translations {
       this.#recentBytes = 0;
     }
     this.#recentBytes += bytes;
-    const ofEntry = this.#recent.get(entry);
-    if (ofEntry === undefined) this.#recent.set(entry, new Map([[format, outcome]]));
-    else ofEntry.set(format, outcome);
+    this.#recent.getOrInsertComputed(entry, () => new Map()).set(format, outcome);
   }
 }
 

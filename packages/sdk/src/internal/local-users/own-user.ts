@@ -24,9 +24,7 @@ let hasSeenOwner = false;
  * closed, so that its client tries again. Never rejects.
  */
 export function isOwnUserOrRoot(socket: Socket): Promise<boolean> {
-  const verdict = verdicts.get(socket) ?? checkClient(socket);
-  verdicts.set(socket, verdict);
-  return verdict;
+  return verdicts.getOrInsertComputed(socket, () => checkClient(socket));
 }
 
 /** The start of the message for a client that {@link isOwnUserOrRoot} has refused. */

@@ -34,16 +34,13 @@ export class RequestMetrics {
 
   add(verb: string, resource: string, code: string, seconds: number): void {
     const key = `${verb} ${resource} ${code}`;
-    const counted = this.#counts.get(key);
-    if (counted === undefined)
-      this.#counts.set(key, { labels: { verb, resource, code }, value: 1 });
-    else counted.value++;
+    this.#counts.getOrInsert(key, { labels: { verb, resource, code }, value: 0 }).value++;
 
-    let durations = this.#durations.get(verb);
-    if (durations === undefined) {
-      durations = { buckets: bounds.map((bound) => ({ bound, count: 0 })), count: 0, seconds: 0 };
-      this.#durations.set(verb, durations);
-    }
+    const durations = this.#durations.getOrInsertComputed(verb, () => ({
+      buckets: bounds.map((bound) => ({ bound, count: 0 })),
+      count: 0,
+      seconds: 0,
+    }));
     for (const bucket of durations.buckets) if (seconds <= bucket.bound) bucket.count++;
     durations.count++;
     durations.seconds += seconds;

@@ -107,8 +107,10 @@ export class Monitor {
     if (this.#options.logRequests === true) this.log(`${request} ${ms.toFixed(1)} ms`);
     if (failure === undefined) return;
     const kind = `${code} ${failure.kind}`;
-    const limit = this.#failureLimits.get(kind) ?? new RateLimit(this.#clock, 1);
-    this.#failureLimits.set(kind, limit);
+    const limit = this.#failureLimits.getOrInsertComputed(
+      kind,
+      () => new RateLimit(this.#clock, 1),
+    );
     const omitted = limit.take();
     if (omitted !== undefined) {
       const others = omitted === 0 ? "" : ` (and ${omitted} more since the last such line)`;
