@@ -89,7 +89,7 @@ describe("with the direction", () => {
     [`${SDK}/contract/x.ts`, `/** import { a } from "../backend/driver.ts"; */`],
     ["packages/sdk/test/x.test.ts", `import { a } from "../src/backend/mirror.ts";`],
     ["packages/sdk/test/x.test.ts", `import { readFileSync } from "node:fs";`],
-    [`${KIT}/requirements/x.ts`, `import { a } from "../stores/check-context.ts";`],
+    [`${KIT}/requirements/x.ts`, `import { a } from "../stores/context.ts";`],
     [`${KIT}/requirements/x.ts`, `import { a } from "@engenho/sdk";`],
     [`${KIT}/run/x.ts`, `import { createHook } from "node:async_hooks";`],
     [`${KIT}/cli/bin.ts`, `import { a } from "../run/run-suite.ts";`],

@@ -1,14 +1,15 @@
 /** A conformance suite for any StoreBackend. */
 
 export type {
-  CheckContext,
+  Context as CheckContext,
   Endable,
   Instance,
   Killed,
   StepListener,
-} from "./stores/check-context.ts";
+  Store,
+} from "./stores/context.ts";
 export { CannotRunError } from "./subject/cannot-run-error.ts";
-export type { CheckOptions, LifeSettings } from "./stores/check-settings.ts";
+export type { CheckOptions, RunSize } from "./stores/check-settings.ts";
 export {
   checkLinearizability,
   type LinearizabilityOptions,

@@ -12,7 +12,7 @@ import { requirements } from "../src/requirements/index.ts";
 import { inProcessExecutor } from "../src/run/executor.ts";
 import { runSuite, runSuiteOn } from "../src/run/run-suite.ts";
 import { schedule } from "../src/run/schedule.ts";
-import type { CheckContext } from "../src/stores/check-context.ts";
+import type { Context } from "../src/stores/context.ts";
 import { resolveSettings } from "../src/stores/check-settings.ts";
 import { pluginSubject } from "../src/subject/plugin-subject.ts";
 import { isConformant, type Report } from "../src/verdict/report.ts";
@@ -56,9 +56,9 @@ describe("the schedule", () => {
   ])("with split scenarios, it %s", async (_, failing, expected, status) => {
     const ran: (number | undefined)[] = [];
     const check = Object.assign(
-      async ({ lives }: CheckContext) => {
-        ran.push(lives?.scenario);
-        if (lives?.scenario === failing) fail();
+      async ({ part }: Context) => {
+        ran.push(part);
+        if (part === failing) fail();
       },
       { parts: 4 },
     );

@@ -7,7 +7,7 @@ import { groupFailures } from "../src/report/failure-groups.ts";
 import { renderReport } from "../src/report/formats.ts";
 import type { Report } from "../src/verdict/report.ts";
 import { verdictOf } from "../src/report/wording.ts";
-import type { CheckContext } from "../src/stores/check-context.ts";
+import type { Context } from "../src/stores/context.ts";
 import { runSuite } from "../src/run/run-suite.ts";
 import { afterTimeJump } from "../src/stores/timing/time-jump.ts";
 import { fakeBackend, fakeSubject, runAll, runOne, requirement } from "./support/fake-backend.ts";
@@ -65,7 +65,7 @@ test.concurrent.each([
     throw new BackendError(code, "nothing arrived");
   };
   const subject = fakeSubject({ open: async () => fakeBackend({ snapshot }) });
-  const check = async ({ backend }: CheckContext): Promise<void> => void (await backend.snapshot());
+  const check = async ({ backend }: Context): Promise<void> => void (await backend.snapshot());
   const report = await runOne(check, subject, { measureSlowness: () => slowness });
   expect(report.status).toBe(status);
 });

@@ -13,7 +13,7 @@ import { assertEqual } from "../src/checks/assertions.ts";
 import { eventually } from "../src/checks/eventually.ts";
 import { recordWatch } from "../src/checks/watch-recorder.ts";
 import { runSuite } from "../src/run/run-suite.ts";
-import type { CheckContext } from "../src/stores/check-context.ts";
+import type { Context } from "../src/stores/context.ts";
 import { nextTurn } from "../src/stores/timing/next-turn.ts";
 import { withResultTimeout } from "../src/stores/timing/result-timeout.ts";
 import type { Subject } from "../src/subject/subject.ts";
@@ -71,7 +71,7 @@ describe("a check may take any time while", () => {
       }
       return fakeBackend();
     };
-    const openMore = async (context: CheckContext): Promise<void> => {
+    const openMore = async (context: Context): Promise<void> => {
       await context.openAnother();
     };
     const report = await runOne(openMore, fakeSubject({ open }), { timeoutMs });

@@ -1,7 +1,7 @@
 /** What a store must still do after a kill, in a crash image, and after a fault during its open. */
 
 import type { StoreBackend } from "@engenho/sdk";
-import type { Instance } from "../stores/check-context.ts";
+import type { Instance } from "../stores/context.ts";
 import { subjectOf } from "../stores/open-stores.ts";
 import { withResultTimeout } from "../stores/timing/result-timeout.ts";
 import { assertEqual, assertResolves, rejection, violate } from "./assertions.ts";

@@ -3,17 +3,16 @@
 import { readFileSync, rmSync } from "node:fs";
 import { dirname } from "node:path";
 import { cachePathOf, type Label } from "../run/cache-path.ts";
+import { type RecordedSize, sizeOptions } from "../run/recorded-size.ts";
 import type { Report } from "../verdict/report.ts";
 import { replaceFile } from "../report/write-reports.ts";
 import { makeDirectory } from "../stores/make-directory.ts";
 
 /** The failed or inconclusive requirements of one subject, and the settings that found them. */
-export interface LastFailures {
+export interface LastFailures extends RecordedSize {
   readonly ids: readonly string[];
   readonly seed: number;
   readonly full: boolean;
-  readonly scenarioSeconds?: number | undefined;
-  readonly quick?: boolean | undefined;
 }
 
 /** Returns undefined if nothing is recorded, or the record cannot be read. */
@@ -49,9 +48,8 @@ export async function recordFailures(report: Report): Promise<void> {
       continue;
     }
     const { seed, full, settings } = report;
-    const size =
-      settings?.quick === true ? { quick: true } : { scenarioSeconds: settings?.scenarioSeconds };
-    const current = { seed, full, ...size };
+    const { quick, thoroughSeconds } = sizeOptions(settings);
+    const current = { seed, full, quick, scenarioSeconds: thoroughSeconds };
     await makeDirectory(dirname(file));
     replaceFile(file, JSON.stringify({ ...(failed.length > 0 ? current : earlier), ids }));
   }

@@ -4,8 +4,8 @@ import { existsSync } from "node:fs";
 import { UsageError } from "@engenho/sdk/internal";
 import { waivableRules } from "../checks/waived-rules.ts";
 import {
+  givenOptions,
   type Invocation,
-  limitOptions,
   mixCommand,
   replayCommand,
 } from "../report/replay-command.ts";
@@ -15,6 +15,7 @@ import { concurrencyFor } from "../run/admission.ts";
 import { inProcessExecutor } from "../run/executor.ts";
 import { kitVersion } from "../run/kit-version.ts";
 import { withStoreNotes } from "../run/leftovers.ts";
+import { recordSize, sizeOptions } from "../run/recorded-size.ts";
 import type { RunOptions } from "../run/run-options.ts";
 import { RunRecord } from "../run/run-record.ts";
 import { runSuiteOn } from "../run/run-suite.ts";
@@ -84,9 +85,8 @@ export async function run(
   output.follow({ parsed, directory, report });
 
   const resolved = resolveSettings(plan.options);
-  const { seed, full, lives } = resolved;
-  const settings = { scenarioSeconds: lives.seconds, quick: lives.keepsLimits };
-  const invocation: Invocation = { ...typed, seed, full, settings };
+  const { seed, full } = resolved;
+  const invocation: Invocation = { ...typed, seed, full, settings: recordSize(resolved) };
   const replay: Replay = (name, result) => {
     const label = targets.find(({ subject }) => subject.name === name)?.label;
     return replayCommand(invocation, [{ ...label, requirements: [result] }], result.id);
@@ -149,7 +149,7 @@ function commandOptions(parsed: Arguments): Pick<Report, "commandOptions"> {
   const { backends, knownFailures, knownFlaky, full, skip } = parsed;
   const words = [
     ...backends.flatMap((backend) => ["--backend", safeName(backend)]),
-    ...limitOptions(parsed),
+    ...givenOptions(parsed),
   ];
   if (full === false) words.push("--no-full");
   // Without these, a check would stop at a known failure before it reaches the new one.
@@ -167,13 +167,14 @@ function onlyLastFailures(options: RunOptions, targets: readonly Target[]): RunO
   if (first === undefined) {
     throw new CannotRunError("no failures are recorded for this subject; run without --failed");
   }
+  const { quick, thoroughSeconds } = sizeOptions(first);
   return {
     ...options,
     ids: [...new Set(records.flatMap(({ ids }) => ids))].toSorted(),
     seed: options.seed ?? first.seed,
     full: options.full ?? first.full,
-    quick: options.quick ?? first.quick,
-    thoroughSeconds: options.thoroughSeconds ?? first.scenarioSeconds,
+    quick: options.quick ?? quick,
+    thoroughSeconds: options.thoroughSeconds ?? thoroughSeconds,
   };
 }
 

@@ -2,7 +2,7 @@
 
 import type { Requirement } from "../requirements/requirement.ts";
 import type { Task } from "../run/schedule.ts";
-import { type CheckSettings, isQuick, sizeOf } from "../stores/check-settings.ts";
+import { type CheckSettings, isQuick } from "../stores/check-settings.ts";
 import type { Check } from "../stores/context.ts";
 
 /** A slow check, or one scenario of a stress requirement, takes as long as this many short ones. */
@@ -24,9 +24,9 @@ export class TimeLeft {
   #budgetEndsAt: number | undefined;
 
   constructor(requirements: readonly Requirement[], settings: CheckSettings) {
-    this.#isQuick = isQuick(sizeOf(settings));
+    this.#isQuick = isQuick(settings.size);
     const hasBudget = !this.#isQuick && requirements.some(({ isBroad }) => isBroad);
-    this.#budgetMs = hasBudget ? 1_000 * (settings.lives.seconds ?? 0) : 0;
+    this.#budgetMs = hasBudget ? 1_000 * (settings.stressSeconds ?? 0) : 0;
     this.#workLeft = new Map(
       requirements.map((each) => [each, this.#workOf({ requirement: each })]),
     );

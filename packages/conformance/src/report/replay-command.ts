@@ -1,27 +1,64 @@
 /** Builds the command that repeats a result. */
 
 import { installedCommand, shellQuote } from "@engenho/sdk/internal";
+import { type RecordedSize, sizeOptions } from "../run/recorded-size.ts";
 import type { RunOptions } from "../run/run-options.ts";
+import type { CheckOptions } from "../stores/check-settings.ts";
 import type { Report, RequirementReport, SubjectReport } from "../verdict/report.ts";
 
 /** The command that takes a cluster file, and gives it to the suite as the address `mix:FILE`. */
 export const mixCommand: string = `${installedCommand("engenho")} test`;
 
-/** The settings that decide which cases a requirement runs. */
-export interface ReplaySettings {
-  readonly seed: number;
-  readonly full: boolean;
-  readonly scenarioSeconds?: number | undefined;
-  readonly quick?: boolean | undefined;
-}
-
 /** The parts of a report that describe how the command was run. */
 export type Invocation = Pick<Report, "command" | "commandOptions" | "seed" | "full"> & {
-  readonly settings?: Pick<ReplaySettings, "scenarioSeconds" | "quick"> & {
-    readonly workers?: number;
-  };
+  readonly settings?: RecordedSize & { readonly workers?: number };
   readonly selection?: Report["selection"];
 };
+
+/** The options that can be read back from a report. */
+type RecordedOptions = Pick<CheckOptions, "quick" | "thoroughSeconds" | "life"> &
+  Pick<Report, "seed" | "full">;
+
+/**
+ * How a replay repeats an option: as the user has given it, or as the report records it, which
+ * includes defaults.
+ */
+type Repetition =
+  | "not repeated"
+  | { readonly given: (options: CheckOptions) => string[] }
+  | { readonly recorded: (options: RecordedOptions) => string[] };
+
+/** A record, so that a new option does not compile without its row. Flags appear in this order. */
+const repetitions: Readonly<Record<keyof CheckOptions, Repetition>> = {
+  maxHandles: { given: ({ maxHandles }) => flag("--max-handles", maxHandles) },
+  timeoutMs: { given: ({ timeoutMs }) => flag("--timeout", timeoutMs && timeoutMs / 1_000) },
+  // Node's argument parser accepts a negative value only after an equals sign.
+  seed: { recorded: ({ seed }) => (seed < 0 ? [`--seed=${seed}`] : flag("--seed", seed)) },
+  full: { recorded: ({ full }) => (full ? ["--full"] : []) },
+  quick: { recorded: ({ quick }) => (quick === true ? ["--quick"] : []) },
+  thoroughSeconds: {
+    recorded: ({ thoroughSeconds }) => flag("--scenario-seconds", thoroughSeconds),
+  },
+  life: { recorded: ({ life }) => flag("--scenario", life) },
+  // Its size is repeated as `quick`, and its selection by `wholeRunOptions`.
+  smoke: "not repeated",
+  // A function has no flag.
+  measureSlowness: "not repeated",
+};
+
+const repeated = Object.values(repetitions).filter((each) => each !== "not repeated");
+
+function flag(name: string, value: string | number | undefined): string[] {
+  return value === undefined ? [] : [name, String(value)];
+}
+
+/** The flags that a replay repeats only if the run was given them, such as limits. */
+export function givenOptions(options: RunOptions): string[] {
+  return [
+    ...flag("--concurrency", options.concurrency),
+    ...repeated.flatMap((each) => ("given" in each ? each.given(options) : [])),
+  ];
+}
 
 /**
  * The options that run one requirement again with the same random choices. If it passed alone, they
@@ -29,17 +66,15 @@ export type Invocation = Pick<Report, "command" | "commandOptions" | "seed" | "f
  */
 export function replayOptions(
   { id, life, passedAlone }: Pick<RequirementReport, "id" | "life" | "passedAlone">,
-  { seed, full, scenarioSeconds, quick }: ReplaySettings,
-  wholeRun: readonly string[] = [],
+  invocation: Invocation,
 ): string {
-  const options = passedAlone === true ? [...wholeRun] : [`--filter ${shellQuote(id)}`];
-  // Node's argument parser accepts a negative value only after an equals sign.
-  options.push(seed < 0 ? `--seed=${seed}` : `--seed ${seed}`);
-  if (full) options.push("--full");
-  if (quick === true) options.push("--quick");
-  else if (scenarioSeconds !== undefined) options.push(`--scenario-seconds ${scenarioSeconds}`);
-  if (life !== undefined && passedAlone !== true) options.push(`--scenario ${life}`);
-  return options.join(" ");
+  const { seed, full, settings } = invocation;
+  const isWholeRun = passedAlone === true;
+  const options = { seed, full, ...sizeOptions(settings), life: isWholeRun ? undefined : life };
+  return [
+    ...(isWholeRun ? wholeRunOptions(invocation) : [`--filter ${shellQuote(id)}`]),
+    ...repeated.flatMap((each) => ("recorded" in each ? each.recorded(options) : [])),
+  ].join(" ");
 }
 
 /** The options that put the same checks side by side again. */
@@ -68,13 +103,11 @@ export function replayCommand(
   subjects: readonly Pick<SubjectReport, "module" | "address" | "program" | "requirements">[],
   id: string,
 ): string | undefined {
-  const { seed, full, settings } = invocation;
   const command = wholeCommand(invocation, subjects);
   if (command === undefined) return undefined;
   const [only] = subjects.length === 1 ? subjects : [];
   const result = only?.requirements.find((each) => each.id === id) ?? { id };
-  const options = replayOptions(result, { seed, full, ...settings }, wholeRunOptions(invocation));
-  return `${command} ${options}`;
+  return `${command} ${replayOptions(result, invocation)}`;
 }
 
 /** The command that runs the whole suite on these subjects, at its default size. */
@@ -88,13 +121,4 @@ export function wholeCommand(
   if (command === undefined || targets.length === 0) return undefined;
   const typed = command === mixCommand ? targets.map((each) => each.replace(/^mix:/, "")) : targets;
   return `${command} ${[...typed, ...commandOptions].map(shellQuote).join(" ")}`;
-}
-
-/** The flags for the limits that a run was given, because a result can depend on them. */
-export function limitOptions({ concurrency, maxHandles, timeoutMs }: RunOptions): string[] {
-  const words: string[] = [];
-  if (concurrency !== undefined) words.push("--concurrency", String(concurrency));
-  if (maxHandles !== undefined) words.push("--max-handles", String(maxHandles));
-  if (timeoutMs !== undefined) words.push("--timeout", String(timeoutMs / 1_000));
-  return words;
 }

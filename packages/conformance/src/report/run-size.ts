@@ -1,6 +1,7 @@
 /** Describes how much a run tested. */
 
-import { isQuick, type RunSize, sizeOf } from "../stores/check-settings.ts";
+import { sizeOptions } from "../run/recorded-size.ts";
+import { isQuick, resolveSettings, type RunSize } from "../stores/check-settings.ts";
 import type { Report, SubjectReport } from "../verdict/report.ts";
 
 /** What to call a run that is smaller than the default. */
@@ -26,10 +27,9 @@ export function describeSize({ full, settings }: Pick<Report, "full" | "settings
   return full ? `${size}, ${mode}` : mode;
 }
 
+/** The size apart from `full`, which a report names separately. */
 function sizeIn(settings: Report["settings"]): RunSize {
-  return sizeOf({
-    lives: { seconds: settings?.scenarioSeconds, ...(settings?.quick && { keepsLimits: true }) },
-  });
+  return resolveSettings({ ...sizeOptions(settings), full: false }).size;
 }
 
 /** Whether it is an address of one of this project's backends, to which a user can add nothing. */

@@ -1,6 +1,5 @@
 /** Constructors for the requirements of each profile and section. */
 
-import { completeContext } from "../stores/complete-context.ts";
 import type { Check } from "../stores/context.ts";
 import { allOf, type Condition } from "./applicability.ts";
 import { declares, isDurable, supportsWatch } from "./conditions.ts";
@@ -24,10 +23,8 @@ type Must = (own: Definition) => Requirement;
 export function mustOf(profile: Profile, applies?: Condition): Must {
   return (own) => {
     const conditions = [applies, own.appliesTo].filter((each) => each !== undefined);
-    const check: Requirement["check"] = (context) => own.check(completeContext(context));
     return {
       ...own,
-      check: Object.assign(check, own.check),
       ...(own.cost === "stress" && { isBroad: true }),
       level: "MUST",
       profile,

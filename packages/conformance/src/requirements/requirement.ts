@@ -1,7 +1,7 @@
 /** The definition of a requirement: its sentence, its reason, and the check that tests it. */
 
 import type { Capabilities } from "@engenho/sdk";
-import type { CheckContext } from "../stores/check-context.ts";
+import type { Context } from "../stores/context.ts";
 import type { Subject } from "../subject/subject.ts";
 
 /** A group of requirements with its own result. */
@@ -76,7 +76,7 @@ export interface Requirement {
    */
   readonly warnsAlone?: true;
   /** Tests the backend. Throws, preferably an AssertionError, if it violates the requirement. */
-  readonly check: (context: CheckContext) => Promise<void>;
+  check(this: void, context: Context): Promise<void>;
 }
 
 /** Whether a smoke run includes the requirement. */

@@ -1,7 +1,6 @@
 /** Admits, attempts and repeats one subject's checks, for the command, `runSuite` and vitest. */
 
 import type { Requirement } from "../requirements/requirement.ts";
-import { sizeOf } from "../stores/check-settings.ts";
 import { nextTurn } from "../stores/timing/next-turn.ts";
 import {
   type Attempt,
@@ -127,7 +126,7 @@ export class RunLoop {
       skipped,
       failures,
       suite,
-      isQuick: sizeOf(executor.settings) === "quick",
+      isQuick: executor.settings.size === "quick",
     };
     return judge(describeRequirement(requirement), await this.#attemptsOf(requirement), accepted);
   }

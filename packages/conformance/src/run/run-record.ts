@@ -7,6 +7,7 @@ import { withVerdict } from "../verdict/verdict.ts";
 import { describeRequirement } from "./describe-requirement.ts";
 import { currentEnvironment } from "./environment.ts";
 import { kitVersion } from "./kit-version.ts";
+import { recordSize } from "./recorded-size.ts";
 import type { RunOptions } from "./run-options.ts";
 import { type Selection, selectRequirements } from "./select-requirements.ts";
 import { SubjectRecord } from "./subject-record.ts";
@@ -28,7 +29,8 @@ export class RunRecord {
   ) {
     this.selected = selectRequirements(suite, options);
     this.subjects = names.map((name) => new SubjectRecord(name, this.selected));
-    const { seed, full, lives, timeoutMs } = resolveSettings(options);
+    const settings = resolveSettings(options);
+    const { seed, full, replay, timeoutMs } = settings;
     const acceptsKnownFailures = (options.knownFailures ?? options.knownFlaky) !== undefined;
     this.#head = {
       schema: "engenho.conformance/v1",
@@ -38,9 +40,8 @@ export class RunRecord {
       full,
       settings: {
         ...(full && options.full === undefined && { fullBecauseOfCi: true }),
-        ...(lives.seconds !== undefined && { scenarioSeconds: lives.seconds }),
-        ...(lives.keepsLimits === true && { quick: true }),
-        ...(options.life !== undefined && { scenario: options.life }),
+        ...recordSize(settings),
+        ...(replay !== undefined && { scenario: replay }),
         timeoutMs,
         workers,
       },

@@ -23,10 +23,10 @@ export interface Task {
 const costs = ["first", "basic", "sleeping", "short", "slow", "stress"] as const;
 
 /** One task for each part of the check, if it has parts. */
-export function split(task: Task, { lives }: CheckSettings): Task[] {
+export function split(task: Task, { stressSeconds, replay }: CheckSettings): Task[] {
   const { parts }: Check = task.requirement.check;
   // A time budget or a replay decides by itself which scenarios run.
-  if (parts === undefined || lives.seconds !== undefined || lives.only !== undefined) return [task];
+  if (parts === undefined || stressSeconds !== undefined || replay !== undefined) return [task];
   return Array.from({ length: parts }, (_, part) => ({ ...task, part }));
 }
 

@@ -3,27 +3,24 @@
 import { measureSlowness } from "./timing/machine.ts";
 import type { MeasureSlowness } from "./leaks/requirement-scope.ts";
 
-/** Which scenarios a requirement runs. A scenario is also called a life. */
-export interface LifeSettings {
-  /** The number of random scenarios that follow the scripted ones. */
-  readonly count: number;
-  /** A time budget: keep running scenarios for this many seconds. */
-  readonly seconds: number | undefined;
-  /** Whether quick mode leaves the checks of pages and body sizes at their default size. */
-  readonly keepsLimits?: boolean;
-  /** Replay one scenario with only these steps, as a failure printed them. */
-  readonly only?: string | undefined;
-  /** Run only the scenario with this number, because other workers run the rest. */
-  readonly scenario?: number | undefined;
-}
+/**
+ * How many scenarios, steps and faults a run tries. `minimal` is `quick` with smaller checks of
+ * pages and body sizes too.
+ */
+export type RunSize = "minimal" | "quick" | "default" | "full";
 
 /** {@link CheckOptions} with the defaults filled in. */
 export interface CheckSettings {
   readonly seed: number;
   readonly timeoutMs: number;
   readonly measureSlowness: MeasureSlowness;
+  readonly size: RunSize;
+  /** Whether to use the larger counts of random cases. A minimal run may do so too. */
   readonly full: boolean;
-  readonly lives: LifeSettings;
+  /** The time budget of each stress requirement, if there is one. */
+  readonly stressSeconds: number | undefined;
+  /** The only scenario and steps to run, as a failure printed them. */
+  readonly replay: string | undefined;
   readonly isSmoke?: true;
   /** Its default depends on the subject. */
   readonly maxHandles?: number | undefined;
@@ -75,8 +72,11 @@ export interface CheckOptions {
   readonly maxHandles?: number | undefined;
 }
 
-/** A time budget below this many seconds selects minimal or quick mode. */
-const quickModeSeconds = 10;
+/** A time budget below this many seconds selects minimal mode. */
+const leastThoroughSeconds = 10;
+
+/** The time budget of quick mode, which is enough for one scenario. */
+const quickSeconds = 1;
 
 /** The time budget of `--thorough`. */
 export const thoroughSeconds: number = 120;
@@ -84,44 +84,33 @@ export const thoroughSeconds: number = 120;
 /** How many random scenarios follow the scripted ones of a stress requirement. */
 export const randomScenarios: number = 2;
 
-/** `minimal` is `quick` with smaller checks of pages and body sizes too. */
-export type RunSize = "minimal" | "quick" | "default" | "full";
-
-/** Decodes the public settings. */
-export function sizeOf(settings: {
-  readonly full?: boolean;
-  readonly lives?: Partial<LifeSettings>;
-}): RunSize {
-  const { seconds = 0, keepsLimits = false } = settings.lives ?? {};
-  if (seconds > 0 && seconds < quickModeSeconds) return keepsLimits ? "quick" : "minimal";
-  return settings.full === true ? "full" : "default";
-}
-
 export function isQuick(size: RunSize): boolean {
   return size === "minimal" || size === "quick";
 }
 
-/** Fills in the defaults. */
+/** Fills in the defaults. Nothing else decides the size of a run. */
 export function resolveSettings(options: CheckOptions): CheckSettings {
   const isCi = process.env["CI"] === "true";
   const wantsQuick =
     (options.quick ?? options.smoke) === true &&
     options.full !== true &&
     options.thoroughSeconds === undefined;
-  const seconds = wantsQuick ? 1 : options.thoroughSeconds;
-  const full = options.full ?? (isCi && (seconds ?? Infinity) >= quickModeSeconds);
+  const stressSeconds = wantsQuick ? quickSeconds : options.thoroughSeconds;
+  const full = options.full ?? (isCi && (stressSeconds ?? Infinity) >= leastThoroughSeconds);
   return {
     seed: options.seed ?? 1,
     timeoutMs: options.timeoutMs ?? ((options.full ?? isCi) ? 60_000 : 30_000),
     measureSlowness: options.measureSlowness ?? measureSlowness,
+    size: wantsQuick ? "quick" : sizeFor(stressSeconds ?? 0, full),
     full,
+    stressSeconds,
+    replay: options.life,
     ...(wantsQuick && options.smoke === true && { isSmoke: true }),
     maxHandles: options.maxHandles,
-    lives: {
-      count: randomScenarios,
-      seconds,
-      ...(wantsQuick && { keepsLimits: true }),
-      only: options.life,
-    },
   };
+}
+
+function sizeFor(stressSeconds: number, full: boolean): RunSize {
+  if (stressSeconds > 0 && stressSeconds < leastThoroughSeconds) return "minimal";
+  return full ? "full" : "default";
 }

@@ -3,8 +3,9 @@
 import { relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { installedCommand, shellQuote } from "@engenho/sdk/internal";
-import { limitOptions, replayOptions } from "../report/replay-command.ts";
+import { givenOptions, replayOptions } from "../report/replay-command.ts";
 import { explanationLines, shortTraceLines } from "../report/trace-lines.ts";
+import { recordSize } from "../run/recorded-size.ts";
 import { type CheckOptions, resolveSettings } from "../stores/check-settings.ts";
 import type { Subject } from "../subject/subject.ts";
 import type { RequirementReport } from "../verdict/report.ts";
@@ -24,21 +25,17 @@ export function failure(
   { module }: Subject,
   given: CheckOptions,
 ): Error {
-  const { seed, full, lives } = resolveSettings(given);
+  const resolved = resolveSettings(given);
+  const { seed, full } = resolved;
   const path = module?.startsWith("file:")
     ? shellQuote(relative(process.cwd(), fileURLToPath(module)))
     : "<subject file>";
-  const options = replayOptions(report, {
-    seed,
-    full,
-    scenarioSeconds: lives.seconds,
-    quick: lives.keepsLimits,
-  });
+  const options = replayOptions(report, { seed, full, settings: recordSize(resolved) });
   const message = [
     ...explanationLines(report),
     `${report.message} (seed ${seed})`,
     ...shortTraceLines(report).map((line) => `  ${line}`),
-    `Repeat: ${installedCommand("conformance")} ${[path, ...limitOptions(given), options].join(" ")}`,
+    `Repeat: ${installedCommand("conformance")} ${[path, ...givenOptions(given), options].join(" ")}`,
   ].join("\n");
   // The stack of a failed assertion points into the suite. Other stacks may point at the bug.
   const error = new Error(message, report.failureKind === "assertion" ? {} : { cause: details });

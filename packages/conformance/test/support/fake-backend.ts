@@ -4,7 +4,6 @@ import { defaultCapabilities, type StoreBackend } from "@engenho/sdk";
 import type { Requirement } from "../../src/requirements/requirement.ts";
 import type { RunOptions } from "../../src/run/run-options.ts";
 import { runSuite } from "../../src/run/run-suite.ts";
-import { completeContext } from "../../src/stores/complete-context.ts";
 import type { Context } from "../../src/stores/context.ts";
 import type { Subject } from "../../src/subject/subject.ts";
 import type { RequirementReport, SubjectReport } from "../../src/verdict/report.ts";
@@ -57,7 +56,7 @@ export function requirement(
     level: "MUST",
     profile: "core",
     title: `title of ${id}`,
-    check: async (context) => check(completeContext(context)),
+    check: async (context) => check(context),
     ...parts,
   };
 }

@@ -22,9 +22,8 @@ import {
   watchAll,
 } from "../../checks/scenarios/index.ts";
 import { assertVerbsReject, isRead, verbCalls } from "../../checks/verb-calls.ts";
-import type { Instance } from "../../stores/check-context.ts";
 import { isQuick } from "../../stores/check-settings.ts";
-import type { Context } from "../../stores/context.ts";
+import type { Context, Instance } from "../../stores/context.ts";
 import { withResultTimeout } from "../../stores/timing/result-timeout.ts";
 import { coreMust, inSection } from "../chapters.ts";
 import type { Requirement } from "../requirement.ts";

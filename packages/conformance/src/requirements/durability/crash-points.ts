@@ -4,8 +4,7 @@
  */
 
 import { assert, assertResolves } from "../../checks/assertions.ts";
-import type { Instance, StepListener } from "../../stores/check-context.ts";
-import type { Context, Store } from "../../stores/context.ts";
+import type { Context, Instance, StepListener, Store } from "../../stores/context.ts";
 import { settleWithin } from "../../stores/timing/deadline.ts";
 import { nextTurn } from "../../stores/timing/next-turn.ts";
 import { WriteWaits } from "../../stores/timing/write-waits.ts";

@@ -10,7 +10,7 @@ import { fixturesOf, type Manifest } from "../../checks/fixtures/fixtures.ts";
 import { snapshotEntry } from "../../checks/fixtures/snapshot-entry.ts";
 import { assertKept } from "../../checks/kept-fields.ts";
 import { assertStillWorks } from "../../checks/still-works.ts";
-import type { Instance } from "../../stores/check-context.ts";
+import type { Instance } from "../../stores/context.ts";
 import { blaming, treatAsResult } from "../../stores/history/suspects.ts";
 
 /** The value of each existing resource, by name. */
