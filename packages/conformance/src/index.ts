@@ -56,7 +56,6 @@ export {
 export { type BackendWrapper, wrapSubject } from "./subject/wrap-subject.ts";
 export { type Relay, type RelayOptions, startRelay } from "./stores/relay/relay.ts";
 export { createSimulatedDisk, type SimulatedDisk } from "./checks/fixtures/simulated-disk.ts";
-export { renderReport } from "./report/formats.ts";
 export type { ReportFormat } from "./report/report-files.ts";
 export {
   isConformant,
@@ -71,7 +70,6 @@ export {
   type SubjectReport,
   type TracedCall,
 } from "./verdict/report.ts";
-export { isUndecided } from "./verdict/verdict.ts";
 export { writeReports } from "./report/write-reports.ts";
 export { requirements } from "./requirements/index.ts";
 export type { Profile, Requirement } from "./requirements/requirement.ts";

@@ -3,7 +3,8 @@
 import { expect, test } from "vitest";
 import { createPaint } from "../src/cli/paint.ts";
 import { summaryLines } from "../src/cli/summary.ts";
-import { renderReport, requirements, runSuite, type Subject } from "../src/index.ts";
+import { requirements, runSuite, type Subject } from "../src/index.ts";
+import { renderReport } from "../src/report/formats.ts";
 import type { Requirement } from "../src/requirements/requirement.ts";
 import { applyNamed } from "../src/checks/fixtures/apply-manifests.ts";
 import type { RunOptions } from "../src/run/run-options.ts";

@@ -15,7 +15,8 @@ import {
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { protectAddress } from "@engenho/sdk/internal";
 import { fail } from "../src/checks/assertions.ts";
-import { renderReport, runSuite, type Subject } from "../src/index.ts";
+import { runSuite, type Subject } from "../src/index.ts";
+import { renderReport } from "../src/report/formats.ts";
 import { groupFailures } from "../src/report/failure-groups.ts";
 import { explanationLines } from "../src/report/trace-lines.ts";
 import type { Context } from "../src/stores/context.ts";

@@ -18,7 +18,6 @@ import { nextTurn } from "../src/stores/timing/next-turn.ts";
 import { withResultTimeout } from "../src/stores/timing/result-timeout.ts";
 import type { Subject } from "../src/subject/subject.ts";
 import { isConformant } from "../src/verdict/report.ts";
-import { isUndecided } from "../src/verdict/verdict.ts";
 import { fakeBackend, fakeSubject, requirement, runAll, runOne } from "./support/fake-backend.ts";
 
 const never = (): Promise<never> => new Promise(() => {});
@@ -173,7 +172,7 @@ describe("on a slow machine", () => {
         { ...options, full: false },
       );
     const open = await run(() => {});
-    expect([isConformant(open), isUndecided(open)]).toEqual([false, true]);
+    expect([isConformant(open), open.result]).toEqual([false, "inconclusive"]);
     expect(open.subjects[0]?.profiles.core).toMatchObject({
       result: "partial",
       passed: 1,
@@ -181,7 +180,7 @@ describe("on a slow machine", () => {
       notJudged: 1,
     });
     const failed = await run(() => assertEqual(1, 2, "a count"));
-    expect([isConformant(failed), isUndecided(failed)]).toEqual([false, false]);
+    expect([isConformant(failed), failed.result]).toEqual([false, "failed"]);
   });
 
   test("an inconclusive SHOULD does not affect the verdict", async () => {

@@ -229,8 +229,8 @@ export interface Report {
   /** The schema version. */
   readonly schema: "engenho.conformance/v1";
   /**
-   * The verdict. It follows from the other fields, so `renderReport` and `writeReports` derive it
-   * again, and a report may be changed or merged before it is written.
+   * The verdict. It follows from the other fields, so `writeReports` derives it again, and a report
+   * may be changed or merged before it is written.
    */
   readonly result?:
     | "error"

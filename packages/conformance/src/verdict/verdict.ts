@@ -75,11 +75,3 @@ export function resultOf(subject: SubjectReport, acceptsKnown: boolean = false):
   if (outcomes.has("inconclusive")) return "inconclusive";
   return outcomes.has("skipped") ? "needs-subject-file" : "conformant";
 }
-
-/**
- * Whether the run is inconclusive: only problems that the backend may not have caused, such as
- * timeouts, keep the subjects from being conformant. The command then exits with 2.
- */
-export function isUndecided({ subjects }: Report): boolean {
-  return judgeRun({ subjects }).result === "inconclusive";
-}
