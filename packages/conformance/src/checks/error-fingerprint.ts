@@ -95,6 +95,5 @@ function withoutStore(name: string): string {
 /** Puts a number in the key's place, which also removes the text that is joined to it. */
 function withoutKey(text: string, key: string): string {
   if (!/\p{L}{3}/u.test(key)) return text;
-  const literal = key.replaceAll(/[$()*+./?[\\\]^{|}]/g, "\\$&");
-  return text.replaceAll(new RegExp(`(?<!\\p{L})${literal}(?!\\p{L})`, "gu"), "0");
+  return text.replaceAll(new RegExp(`(?<!\\p{L})${RegExp.escape(key)}(?!\\p{L})`, "gu"), "0");
 }

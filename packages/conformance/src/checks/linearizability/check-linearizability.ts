@@ -105,9 +105,7 @@ function byResource(history: readonly Operation[]): ReadonlyMap<string, readonly
         `a call at ${operation.call} cannot have returned at ${operation.return}`,
       );
     if (isVoid(operation)) continue;
-    const part = parts.get(operation.resource) ?? [];
-    part.push(operation);
-    parts.set(operation.resource, part);
+    parts.getOrInsert(operation.resource, []).push(operation);
   }
   return parts;
 }

@@ -70,9 +70,7 @@ export class Model {
       at: this.log.length,
       step: this.step,
     };
-    const history = this.#histories.get(key) ?? [];
-    this.#histories.set(key, history);
-    history.push(change);
+    this.#histories.getOrInsert(key, []).push(change);
     this.log.push(key);
     if (revision !== undefined) this.learn(key, change, revision, "the write");
     if (how === "unsure") return;

@@ -28,8 +28,7 @@ export class PossibleState {
 
   begin(write: OpenWrite): void {
     this.#open.add(write);
-    for (const name of write.values.keys())
-      if (!this.#known.has(name)) this.#known.set(name, undefined);
+    for (const name of write.values.keys()) this.#known.getOrInsert(name, undefined);
   }
 
   /** The write has rejected with outcome `none`. */

@@ -136,10 +136,8 @@ function inventions(
     for (const event of events) {
       if (!("resource" in event) || changes.of(event) !== undefined) continue;
       const key = JSON.stringify([event.resource, event.body]);
-      const revisions =
-        byState.get(key) ?? new Map<string, { event: ObservedChange; watch: string }>();
+      const revisions = byState.getOrInsertComputed(key, () => new Map());
       revisions.set(event.revision, { event, watch: name });
-      byState.set(key, revisions);
     }
   }
   return [...byState.values()].flatMap((revisions) => {

@@ -24,14 +24,10 @@ export class KnownChanges {
       if (isAcknowledged(each)) {
         const { resource, result } = each;
         this.#acknowledged.set(versionOf({ resource, revision: result.revision }), each);
-        const others = this.#byResource.get(each.resource) ?? [];
-        others.push(each);
-        this.#byResource.set(each.resource, others);
+        this.#byResource.getOrInsert(resource, []).push(each);
       } else if (each.input.verb === "apply" && each.result.type === "unknown") {
         const key = keyOf(each.resource, each.input.body);
-        const calls = this.#unknown.get(key) ?? [];
-        calls.push(each.call);
-        this.#unknown.set(key, calls);
+        this.#unknown.getOrInsert(key, []).push(each.call);
       }
     }
     for (const calls of this.#unknown.values()) calls.sort((a, b) => a - b);

@@ -50,9 +50,7 @@ function entriesOf(results: readonly (RequirementReport | undefined)[]): readonl
     if (result === undefined || result.status === "passed") return;
     const { message, reason, seed } = result;
     const key = JSON.stringify([outcomeOf(result), message, reason, seed]);
-    const entry = entries.get(key) ?? { subjects: [], result };
-    entry.subjects.push(index);
-    entries.set(key, entry);
+    entries.getOrInsert(key, { subjects: [], result }).subjects.push(index);
   });
   return [...entries.values()];
 }

@@ -65,8 +65,7 @@ export function* compareCommitIds(model: Model): Generator<Disagreement> {
   const calls = model.calls.filter((call) => hasResult(call) && call.handle?.isPolled === true);
   for (const claim of calls.toSorted((a, b) => a.end - b.end).flatMap(claimsOf)) {
     const { call, event, position, field, id } = claim;
-    const known = first.get(position) ?? claim;
-    first.set(position, known);
+    const known = first.getOrInsert(position, claim);
     if (known.id === id) continue;
     const summary = `${methodOf(call)} returned ${field} ${showValue(id)} for the commit at position ${position}, but ${methodOf(known.call)} had returned ${known.field} ${showValue(known.id)} for it`;
     yield { rule: field, summary, call, event, evidence: [known.call] };

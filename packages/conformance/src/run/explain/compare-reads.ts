@@ -100,8 +100,7 @@ export function* compareRevisions(model: Model): Generator<Disagreement> {
       const revision = method === "put" ? (reply?.revision ?? item.revision) : item.revision;
       if (typeof revision !== "string" || !model.isPlain(item)) continue;
       const id = `${item.key} ${revision}`;
-      const earlier = seen.get(id) ?? { call, item };
-      seen.set(id, earlier);
+      const earlier = seen.getOrInsert(id, { call, item });
       const isChangeBetween = ({ outcome, start, end, content, isOpaque }: Version): boolean =>
         outcome === "done" &&
         !isOpaque &&

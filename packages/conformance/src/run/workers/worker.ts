@@ -101,9 +101,9 @@ async function run(message: Message<"run">, signal: AbortSignal): Promise<void> 
  * what a driver makes once for its process. A failure is left for the checks to report.
  */
 async function openOnce(subject: Subject, settings: CheckSettings): Promise<void> {
-  const opening = firstOpens.get(subject) ?? openFirstStore(subject, settings).catch(() => {});
-  firstOpens.set(subject, opening);
-  await opening;
+  await firstOpens.getOrInsertComputed(subject, () =>
+    openFirstStore(subject, settings).catch(() => {}),
+  );
 }
 
 function refuse(error: unknown): void {

@@ -76,8 +76,8 @@ export class CallHistory {
    * error.
    */
   markFailure(error: unknown): void {
-    if (typeof error !== "object" || error === null || this.#failures.has(error)) return;
-    this.#failures.set(error, this.position);
+    if (typeof error !== "object" || error === null) return;
+    this.#failures.getOrInsertComputed(error, () => this.position);
   }
 
   /** Like `markFailure`, for a run of a property that began at `since`. */

@@ -127,8 +127,7 @@ export class CallLog {
     if (entry.name === "apply" && !entry.isRejected) this.#appliedAtMs.set(store, entry.startedMs);
     this.#pending.delete(entry);
     if (!this.#hasOvertaken(entry)) noteProgress();
-    const sum = this.#settled.get(entry.name) ?? { count: 0, milliseconds: 0 };
-    this.#settled.set(entry.name, sum);
+    const sum = this.#settled.getOrInsert(entry.name, { count: 0, milliseconds: 0 });
     sum.count++;
     sum.milliseconds += performance.now() - entry.startedMs;
   }

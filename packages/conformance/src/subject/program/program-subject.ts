@@ -1,7 +1,7 @@
 /** Builds a subject from a driver program. Its hooks use only the protocol and signals. */
 
 import { createHash } from "node:crypto";
-import { mkdtemp, rm } from "node:fs/promises";
+import { mkdtempDisposable } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { BackendError, type StoreBackend } from "@engenho/sdk";
@@ -158,15 +158,13 @@ function nameOf(command: readonly string[]): string {
 
 /** Opens one store to learn which optional methods the program has. */
 async function probeMethods(programs: Programs): Promise<ReadonlySet<string>> {
-  const directory = await mkdtemp(join(tmpdir(), "engenho-program-"));
+  await using directory = await mkdtempDisposable(join(tmpdir(), "engenho-program-"));
   try {
-    return await programs.use(directory, async (program) => {
+    return await programs.use(directory.path, async (program) => {
       if (program.methods.has("destroy")) await program.request("destroy", {});
       return program.methods;
     });
   } catch (cause) {
     throw new CannotRunError(BackendError.from(cause).reason, { cause });
-  } finally {
-    await rm(directory, { recursive: true });
   }
 }
