@@ -12,7 +12,7 @@ export interface PluginAccess {
   scratchOf(context: StoreContext): Promise<Scratch>;
   /** Parses an address, and opens nothing. */
   locate(address: string, base: string): Promise<StoreLocation>;
-  /** The hook that calls `testing.destroy`. An older copy of the suite does not set it. */
+  /** The hook that calls `testing.destroy`, if there is one. */
   readonly cleanup?: Subject["cleanup"];
 }
 

@@ -196,7 +196,7 @@ export interface SubjectReport {
 
 /** The platform of a run. It identifies neither the user nor the machine. */
 export interface Environment {
-  /** The Node version, such as `24.1.0`. */
+  /** The Node version, such as `26.1.0`. */
   readonly node: string;
   /** Such as `Bun 1.5.0`, if the run was not on Node. `node` is then the version that it claims. */
   readonly runtime?: string;

@@ -6,7 +6,7 @@ import type { ObjectStore } from "@engenho/sdk/object-store";
 /** These keys sort before the log, so that polls skip them. `objectStoreTesting` removes them. */
 export const testKeyPrefix = "0-test.";
 
-/** `reset` forgets what `watch` has yielded so far. An SDK before 0.6.0 ignores it. */
+/** `reset` forgets what `watch` has yielded so far. */
 type IsSilent = (options?: { readonly reset: boolean }) => boolean;
 
 /** The four methods under a backend of `createObjectStoreBackend`. */

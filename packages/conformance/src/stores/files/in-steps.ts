@@ -1,6 +1,6 @@
 /**
- * Splits the file calls that only some versions of Node make in steps. The others make the same
- * system calls in native code, where the suite cannot pause between them.
+ * Splits file calls into steps. Node would make the same system calls in native code, where the
+ * suite cannot pause between them.
  */
 
 import type { CopyOptions, PathLike, RmOptions, WriteFileOptions } from "node:fs";
@@ -15,7 +15,7 @@ export function isContent(data: unknown): boolean {
   return typeof data === "string" || ArrayBuffer.isView(data);
 }
 
-/** For the callback form, which is native on Node 26. That of `appendFile` calls it too. */
+/** For the callback form, which is native. That of `appendFile` calls it too. */
 export function writeFileInSteps(call: Call, args: readonly unknown[]): unknown {
   const [path, data, options] = args.slice(0, -1);
   const callback = args.at(-1);
@@ -30,14 +30,14 @@ export function writeFileInSteps(call: Call, args: readonly unknown[]): unknown 
   });
 }
 
-/** For the asynchronous forms. Node 26 copies a directory natively unless there is a filter. */
+/** For the asynchronous forms. Node copies a directory natively unless there is a filter. */
 export function copyInSteps(call: Call, args: readonly unknown[]): unknown {
   const [from, to, ...rest] = args;
   const options = (typeof rest[0] === "function" ? {} : rest.shift()) as CopyOptions | undefined;
   return call([from, to, { ...options, filter: options?.filter ?? (() => true) }, ...rest]);
 }
 
-/** For the synchronous form, which is native from Node 24 on. */
+/** For the synchronous form, which is native. */
 export function removeInSteps(call: Call, args: readonly unknown[]): unknown {
   const [path, options] = args as readonly [PathLike, RmOptions?];
   if (options?.recursive === true)

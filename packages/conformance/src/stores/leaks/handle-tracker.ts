@@ -33,7 +33,7 @@ const mostFrames = 32;
 const owners = new Map<number, RequirementScope>();
 
 const hook = createHook({
-  // Skipping promises makes the hook cheap on Node 24. Node 22 ignores the option.
+  // Skipping promises makes the hook cheap.
   trackPromises: false,
   init(asyncId, type, _trigger, resource) {
     const what = handleTypes.get(type);
@@ -223,7 +223,7 @@ function isRuntimeTimer(frames: readonly string[]): boolean {
 
 /** A socket of the global `fetch`, which cannot be closed, or one that `onHttpRequest` follows. */
 function isRuntimePool(frames: readonly string[]): boolean {
-  // The agent's module is `_http_agent` in Node 24, and `internal/http/agent` in Node 26.
+  // The agent's module is `internal/http/agent` in Node, and `_http_agent` in Deno.
   const pools = /^node:(?:internal\/deps\/undici|_http_agent|internal\/http\/agent)/;
   return frames.some((place) => pools.test(place));
 }

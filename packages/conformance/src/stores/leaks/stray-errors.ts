@@ -23,8 +23,7 @@ const displaced = new Map<string, readonly Listener[]>();
  * Replaces the process's error listeners (a test runner's, for example) until the returned function
  * is called. An error goes to the running requirement that caused it, or else to the handler.
  *
- * Node emits both events in the asynchronous context of the failed promise or callback (seen on
- * 22.19 and 24.21), except on Node 22 for errors thrown in a `queueMicrotask` callback.
+ * Node emits both events in the asynchronous context of the failed promise or callback.
  */
 export function captureStrayErrors(handler: StrayErrorHandler): () => void {
   if (handlers.length === 0) takeOver();

@@ -61,7 +61,7 @@ export async function afterTimeJump(
 ): Promise<void> {
   if (!(await canFireTimersEarly())) {
     throw new SkipSignal(
-      `the suite cannot fire timers early on Node ${process.versions.node}; use Node 22, 24 or 26`,
+      `the suite cannot fire timers early on Node ${process.versions.node}; use Node 26`,
     );
   }
   const scope = currentScope();
