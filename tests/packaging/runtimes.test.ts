@@ -7,7 +7,6 @@ import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import type { Report } from "@engenho/conformance";
-import { mutants, soundSubjects } from "@engenho/conformance/mutants";
 import { bun, deno, freePorts, runtimeVariables, serverForTests } from "@engenho/testbed";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import {
@@ -17,7 +16,9 @@ import {
   startServer,
   statusFor,
 } from "../../packages/cli/test/other-users.ts";
+import { mutants, soundSubjects } from "../../packages/conformance/mutants/index.ts";
 import { type CommandResult, runCommand } from "../run-command.ts";
+import { bundleJudge } from "./bundle-judge.ts";
 import { installTarballs } from "./install-tarballs.ts";
 import { newcomersEnvironment } from "./newcomers-environment.ts";
 import { realKubectl, serve } from "./serve.ts";
@@ -58,11 +59,13 @@ const sensitive = /^(?:DUR-00[13]|DUR-02[6-9]|CORE-017|CORE-120|CONC-018|WATCH-0
 const chosen = mutants.filter(({ breaks, leaks }) => isSoak || leaks || sensitive.test(breaks[0]));
 
 let project: string;
+let judge: string;
 let environment: NodeJS.ProcessEnv;
 
 beforeAll(async () => {
   project = await mkdtemp(join(tmpdir(), "engenho-runtimes-"));
   await installTarballs(project, []);
+  judge = await bundleJudge(project);
   await cp(join(import.meta.dirname, "runtimes"), project, { recursive: true });
   await cp(join(repository, "examples/bun-sqlite/plugin.ts"), join(project, "bun-sqlite.ts"));
   const [bin, temporary] = [join(project, "bin"), join(project, "tmp")];
@@ -232,7 +235,7 @@ describe.for(runtimes)("$name", ({ name, program, run, start, plugin, peer, diff
     const correct = isSoak ? soundSubjects.map((subject) => subject.name) : [];
     test.concurrent.for([...killable, ...correct])("judges %s as on Node", async (id) => {
       // In order, because the suite may first say that it removed an earlier mutant's stores.
-      const { output } = await shell(`${run} judge.ts "$1" 2>&1`, id);
+      const { output } = await shell(`${run} "$1" "$2" 2>&1`, judge, id);
       expect(output.trim().split("\n").at(-1), output).toBe("[]");
     });
   });

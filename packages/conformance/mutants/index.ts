@@ -1,8 +1,5 @@
 /**
  * Backends with one deliberate bug each. They prove that every requirement of the suite can fail.
- *
- * @deprecated These are the suite's own tests, and any release may change the list.
- * @module
  */
 
 import { batchMutants } from "./concurrency/batches.ts";
@@ -50,20 +47,10 @@ import { watchEventMutants } from "./watch/events.ts";
 import { historyMutants } from "./watch/history.ts";
 import { watchOpeningMutants } from "./watch/opening.ts";
 
-export {
-  judgeMutant,
-  type MutantFailure,
-  type MutantOptions,
-  type MutantVerdict,
-} from "./test-mutant.ts";
-export type { Mutant, Reached } from "./mutant.ts";
-export { outsideMutants } from "./outside/index.ts";
+export { judgeMutant, type MutantFailure, type MutantOptions } from "./test-mutant.ts";
+export type { Mutant } from "./mutant.ts";
 export { soundSubjects } from "./subjects/correct-subjects.ts";
-// The build puts all mutants into this file, so it is the `module` of those on real files.
-// oxlint-disable-next-line import/no-default-export
-export { childSubject as default } from "./subjects/child-subject.ts";
 
-/** All mutants. Any release may add, change or remove some. */
 export const mutants: readonly Mutant[] = [
   ...lifecycleMutants,
   ...capabilityMutants,

@@ -8,7 +8,7 @@ import {
   type SubjectReport,
 } from "@engenho/conformance";
 import type { Mutant } from "./mutant.ts";
-import { groupFailures } from "#src/report/failure-groups";
+import { groupFailures } from "../src/report/failure-groups.ts";
 
 /**
  * The share of applicable requirements that a mutant must pass. A mutant that fails more is too

@@ -1,7 +1,11 @@
 /** Tests the mutant or correct subject that its argument names, and prints what went wrong. */
 
 import { requirements, runSuite } from "@engenho/conformance";
-import { judgeMutant, mutants, soundSubjects } from "@engenho/conformance/mutants";
+import {
+  judgeMutant,
+  mutants,
+  soundSubjects,
+} from "../../../packages/conformance/mutants/index.ts";
 
 async function faultsOf(name: string | undefined): Promise<readonly string[]> {
   const mutant = mutants.find(({ id }) => id === name);

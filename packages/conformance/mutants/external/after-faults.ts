@@ -1,7 +1,7 @@
 /** Mutants that are wrong only after a fault has come and gone. */
 
 import { basename } from "node:path";
-import { wait } from "#src/checks/scenarios/pause";
+import { wait } from "../../src/checks/scenarios/pause.ts";
 import type { Mutant } from "../mutant.ts";
 import { apiOf } from "../subjects/remote/connection.ts";
 import { revisionOf, type Transaction } from "../subjects/remote/server.ts";

@@ -2,8 +2,8 @@
 
 import { BackendError, encodeSnapshot } from "@engenho/sdk";
 import { wrapSubject } from "@engenho/conformance";
-import { settleWithin, timedOut } from "#src/stores/timing/deadline";
-import { wait } from "#src/checks/scenarios/pause";
+import { settleWithin, timedOut } from "../../src/stores/timing/deadline.ts";
+import { wait } from "../../src/checks/scenarios/pause.ts";
 import type { Mutant } from "../mutant.ts";
 import { type Bug, withBug } from "../subjects/bug.ts";
 import { apiOf } from "../subjects/remote/connection.ts";

@@ -4,7 +4,7 @@ import { existsSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import type { StoreContext, Subject } from "@engenho/conformance";
 import { BackendError, type StoreLocation } from "@engenho/sdk";
-import { type Scratch, withPluginAccess } from "#src/subject/plugin-access";
+import { type Scratch, withPluginAccess } from "../../src/subject/plugin-access.ts";
 import { remoteSubject } from "./remote/subject.ts";
 
 export type Parse = (address: string, base: string) => StoreLocation;

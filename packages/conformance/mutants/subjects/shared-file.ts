@@ -2,6 +2,7 @@
 
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
+import { DatabaseSync } from "node:sqlite";
 import type { Subject } from "@engenho/conformance";
 import {
   BackendError,
@@ -19,7 +20,7 @@ import {
 import type { Reached } from "../mutant.ts";
 
 /** The store's subdirectory, by which a child process recognizes it. */
-export const sharedFileName = "shared-file";
+const sharedFileName = "shared-file";
 
 type Row = { position: number; key: string; envelope: Uint8Array | null; revision: Revision };
 
@@ -45,8 +46,6 @@ export async function openSharedFile(
   directory: string,
   transactions: "DEFERRED" | "IMMEDIATE",
 ): Promise<StoreBackend> {
-  // Node 22 prints a warning when this is imported.
-  const { DatabaseSync } = await import("node:sqlite");
   mkdirSync(join(directory, sharedFileName), { recursive: true });
   const db = new DatabaseSync(join(directory, sharedFileName, "store.db"), { timeout: 10_000 });
   db.exec(`PRAGMA synchronous = OFF;

@@ -9,8 +9,8 @@ import {
   type TcpEndpoint,
 } from "@engenho/sdk";
 import type { StoreContext, Subject } from "@engenho/conformance";
-import { runOutsideScopes } from "#src/stores/leaks/requirement-scope";
-import { wait } from "#src/checks/scenarios/pause";
+import { runOutsideScopes } from "../../../src/stores/leaks/requirement-scope.ts";
+import { wait } from "../../../src/checks/scenarios/pause.ts";
 import type { Reached } from "../../mutant.ts";
 import { bodyLimit } from "../body-limit.ts";
 import { apiOf, type Connection, connectInProcess, connectOverTcp, listen } from "./connection.ts";
