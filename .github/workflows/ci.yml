@@ -24,7 +24,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        node: ["22.19", latest]
+        node: [26, latest]
     runs-on: ubuntu-latest
     timeout-minutes: 15
     steps:
@@ -49,8 +49,6 @@ jobs:
       - uses: actions/checkout@v6
       - uses: ./.github/actions/testbed
       - run: .ci/run --shard=${{ matrix.shard }}/${{ strategy.job-total }}
-      - if: matrix.shard == 1
-        run: .ci/run --previous
 
   portable:
     strategy:
@@ -63,7 +61,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: "22.19"
+          node-version: 26
       - run: npm start
       - run: npm run engenho -- apply -f examples/shop --store ../my-cluster
         # PowerShell can drop the "--", and npm would then take the flags as its own.

@@ -10,17 +10,12 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
-import { dirname, delimiter, join } from "node:path";
+import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, inject, onTestFinished, test } from "vitest";
 import { type CommandResult, runCommand } from "../run-command.ts";
 import { newcomersEnvironment } from "./newcomers-environment.ts";
-import { oldestNode } from "./oldest-node.ts";
 import { commandPart, partVerdict, vitestPart } from "./suite-part.ts";
 
-const oldest = { version: "v22.19.0", node: oldestNode };
-const newest = { version: process.version, node: process.execPath };
-/** The kit's own tests run the template under the newest version. */
-const versions = process.env["SOAK"] === "true" ? [oldest, newest] : [oldest];
 const npmInstall = ["install", "--prefer-offline", "--no-audit", "--no-fund"];
 
 let project: string;
@@ -120,7 +115,7 @@ test("once installed, is found by its scheme in both commands", async () => {
   expect(response.status).toBe(201);
 });
 
-describe.each(versions)("in a fresh checkout, under Node $version", ({ version, node }) => {
+describe("in a fresh checkout", () => {
   test.each([
     ["its types are right", ["run", "check"], ""],
     ["its tests pass", ["test", "--", ...vitestPart], "passed"],
@@ -130,10 +125,7 @@ describe.each(versions)("in a fresh checkout, under Node $version", ({ version, 
       `${partVerdict}: my-backend.`,
     ],
   ])("%s: npm %j", async (_, args, shown) => {
-    const path = [dirname(node), environment["PATH"]].join(delimiter);
-    const there = { ...environment, PATH: path };
-    expect((await runCommand("node", ["--version"], checkout, there)).output.trim()).toBe(version);
-    const { output } = await expectToRun("npm", args, checkout, there);
+    const { output } = await expectToRun("npm", args, checkout);
     expect(output).toContain(shown);
   });
 });

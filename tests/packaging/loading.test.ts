@@ -9,7 +9,6 @@ import { afterAll, beforeAll, describe, expect, inject, onTestFinished, test } f
 import { runOrThrow } from "../../tools/workspace/run-or-throw.ts";
 import { type CommandResult, runCommand } from "../run-command.ts";
 import { newcomersEnvironment } from "./newcomers-environment.ts";
-import { oldestNode } from "./oldest-node.ts";
 
 type Files = Readonly<Record<string, string>>;
 
@@ -90,8 +89,8 @@ function argumentsFor(filter: string): string[] {
   return [bin, "mine:x", "--backend", "mine=./pkg/src/plugin.ts", "--quick", "--filter", filter];
 }
 
-async function run(files: Files, filter: string, node = process.execPath): Promise<CommandResult> {
-  return await runCommand(node, argumentsFor(filter), await write(files), environment);
+async function run(files: Files, filter: string): Promise<CommandResult> {
+  return await runCommand(process.execPath, argumentsFor(filter), await write(files), environment);
 }
 
 describe("from the directory above a plugin's package", () => {
@@ -103,13 +102,13 @@ describe("from the directory above a plugin's package", () => {
   const root = { "tsconfig.json": tsconfig({ ...paths("./pkg/src/*"), ...decorators }) };
 
   test.each([
-    ["an ES module", process.execPath, {}],
-    ["CommonJS", process.execPath, { "pkg/package.json": "{}" }],
-    ["the oldest Node", oldestNode, { "tsconfig.json": tsconfig(paths("./pkg/src/*")) }],
-  ])("its own tsconfig applies, also in workers and children: %s", async (_, node, files) => {
+    ["an ES module", {}],
+    ["CommonJS", { "pkg/package.json": "{}" }],
+    ["paths in the project too", { "tsconfig.json": tsconfig(paths("./pkg/src/*")) }],
+  ])("its own tsconfig applies, also in workers and children: %s", async (_, files) => {
     const directory = await write({ ...needsBoth, ...own, ...files });
     const args = [...argumentsFor("CORE-100,DUR-002"), "--workers", "2"];
-    const { code, output } = await runCommand(node, args, directory, environment);
+    const { code, output } = await runCommand(process.execPath, args, directory, environment);
     expect(code, output).toBe(0);
   });
 
@@ -145,16 +144,10 @@ test.each([
 });
 
 test.each([
-  ["an ES module", "plugin.ts", process.execPath, {}],
-  ["CommonJS", "plugin.ts", process.execPath, { "pkg/package.json": "{}" }],
-  [
-    "JavaScript",
-    "plugin.js",
-    process.execPath,
-    { "pkg/base.json": `{ "include": ["\${configDir}/src"] }` },
-  ],
-  ["the oldest Node", "plugin.ts", oldestNode, {}],
-])("an alias for a package's types spares the other settings: %s", async (_, file, node, files) => {
+  ["an ES module", "plugin.ts", {}],
+  ["CommonJS", "plugin.ts", { "pkg/package.json": "{}" }],
+  ["JavaScript", "plugin.js", { "pkg/base.json": `{ "include": ["\${configDir}/src"] }` }],
+])("an alias for a package's types spares the other settings: %s", async (_, file, files) => {
   const aliases = { "@/*": ["./src/*"], client: ["./client.d.ts"] };
   const directory = await write({
     "pkg/base.json": "{}",
@@ -169,7 +162,7 @@ test.each([
     [`pkg/src/${file}`]: aliased + plugin.replaceAll(": string", ""),
   });
   const args = [bin, "mine:x", "--backend", `mine=./pkg/src/${file}`, "--filter", "CORE-001"];
-  const { code, output } = await runCommand(node, args, directory, environment);
+  const { code, output } = await runCommand(process.execPath, args, directory, environment);
   expect(code, output).toBe(0);
 });
 

@@ -4,7 +4,7 @@ import { existsSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { freePorts, openWorkspace } from "@engenho/testbed";
-import { npmInstall } from "../../tools/run/npm-install.mjs";
+import { npmInstall } from "../../tools/run/npm-install.ts";
 
 const version = "6.10.4";
 

@@ -2,7 +2,7 @@
 
 import { renameSync } from "node:fs";
 import { join } from "node:path";
-import { npmInstall } from "../../tools/run/npm-install.mjs";
+import { npmInstall } from "../../tools/run/npm-install.ts";
 
 const newest = "12.2.3";
 

@@ -5,21 +5,13 @@
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { existsSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { delimiter, join } from "node:path";
-import { afterAll, beforeAll, describe, expect, inject, test } from "vitest";
-import { PREVIOUS_NODE } from "../../tools/run/platform.mjs";
+import { join } from "node:path";
+import { afterAll, beforeAll, expect, inject, test } from "vitest";
 import { runCommand } from "../run-command.ts";
-import { previousNode } from "./previous-node.ts";
-import { oldestNode } from "./oldest-node.ts";
 import { mapBackend } from "./map-backend.ts";
-import { commandPart, quickMode } from "./suite-part.ts";
+import { commandPart } from "./suite-part.ts";
 
 const modules = join(import.meta.dirname, "../../node_modules");
-const versions = [
-  { version: "v22.19.0", node: oldestNode, part: quickMode },
-  { version: process.version, node: process.execPath, part: commandPart },
-  { version: `v${PREVIOUS_NODE}`, node: previousNode, part: quickMode },
-];
 let project: string;
 
 beforeAll(async () => {
@@ -35,7 +27,7 @@ beforeAll(async () => {
   await writeFile(join(project, "package.json"), JSON.stringify(manifest));
   await writeFile(join(project, "my-backend.ts"), mapBackend);
   const args = ["install", "--prefer-offline", "--no-audit", "--no-fund"];
-  const { code, output } = await runCommand("npm", args, project, outsideEnvironment());
+  const { code, output } = await runCommand("npm", args, project);
   if (code !== 0) throw new Error(`npm install failed:\n${output}`);
 });
 
@@ -112,62 +104,15 @@ for (const [face, stub] of [
   const args = ["--noEmit", "--strict", "--module", "nodenext", "--target", "es2024"];
   const checked = await runCommand("tsc", [...args, "stubs.ts"], project);
   expect(checked.code, checked.output).toBe(0);
-  const { output } = await runCommand(
-    process.execPath,
-    ["stubs.ts"],
-    project,
-    outsideEnvironment(),
-  );
+  const { output } = await runCommand(process.execPath, ["stubs.ts"], project);
   expect(output).toBe("unsupported unsupported unsupported\n".repeat(5));
 });
 
-test("a program can run the suite on a published mutant", async () => {
-  const source = `import { requirements } from "@engenho/conformance";
-import {
-  judgeMutant, mutants, outsideMutants, soundSubjects,
-  type Mutant, type MutantFailure, type MutantOptions, type MutantVerdict, type Reached,
-} from "@engenho/conformance/mutants";
-const reached: Reached = () => {};
-const mutant: Mutant | undefined = mutants.find(({ id }) => id === "snapshot-empty-indefinite");
-if (mutant === undefined) throw new Error("it is not there");
-const options: MutantOptions = { extent: "named" };
-const verdict: MutantVerdict = await judgeMutant(mutant, requirements, options);
-const kills: readonly MutantFailure[] = verdict.kills;
-console.log(mutant.make(reached).name, verdict.isKilled, ...kills.map(({ id }) => id));
-console.log(mutants.length > outsideMutants.length, soundSubjects.length > 0);
-`;
-  await writeFile(join(project, "judge.ts"), source);
-  const args = ["--noEmit", "--strict", "--module", "nodenext", "--target", "es2024"];
-  const types = ["--types", "node", "--typeRoots", join(modules, "@types")];
-  const checked = await runCommand("tsc", [...args, ...types, "judge.ts"], project);
-  expect(checked.code, checked.output).toBe(0);
-  const judged = await runCommand(process.execPath, ["judge.ts"], project, outsideEnvironment());
-  expect(judged.output).toBe("in-memory true SNAP-001 CORE-110\ntrue true\n");
+test("its backend passes `conformance ./my-backend.ts`", async () => {
+  const args = ["./my-backend.ts", "--report", "reports", ...commandPart];
+  const { code, output } = await runCommand("node_modules/.bin/conformance", args, project);
+  expect(code, output).toBe(0);
+  // The HTML report needs the package's style and script files, which the compiler does not emit.
+  expect(output).toContain("Report: reports/conformance.html");
+  expect(existsSync(join(project, "reports/conformance.html"))).toBe(true);
 });
-
-describe.each(versions)("under Node $version", ({ version, node, part }) => {
-  test("its backend passes `conformance ./my-backend.ts`", async () => {
-    expect((await runCommand(node, ["--version"], project)).output.trim()).toBe(version);
-    const command = [
-      "node_modules/.bin/conformance",
-      "./my-backend.ts",
-      "--report",
-      "reports",
-      ...part,
-    ];
-    const { code, output } = await runCommand(node, command, project, outsideEnvironment());
-    expect(code, output).toBe(0);
-    // The HTML report needs the package's style and script files, which the compiler does not emit.
-    expect(output).toContain("Report: reports/conformance.html");
-    expect(existsSync(join(project, "reports/conformance.html"))).toBe(true);
-  });
-});
-
-/**
- * Removes the workspace's tools from PATH, so that npm runs on its own Node and finds its settings.
- */
-function outsideEnvironment(): NodeJS.ProcessEnv {
-  const path = process.env["PATH"]?.split(delimiter) ?? [];
-  const outside = path.filter((directory) => !directory.includes("node_modules"));
-  return { ...process.env, PATH: outside.join(delimiter) };
-}

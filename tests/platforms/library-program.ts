@@ -1,6 +1,6 @@
 /**
  * A user's program that exercises the file operations which differ between platforms. It runs in an
- * empty directory, also on Node 22, and prints the durability of a directory store.
+ * empty directory, and prints the durability of a directory store.
  */
 
 import assert from "node:assert/strict";

@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { bundlePackage } from "../../tools/bundle/bundle-package.mjs";
+import { bundlePackage } from "../../tools/bundle/bundle-package.ts";
 import { runCommand } from "../run-command.ts";
 
 const manifest = { type: "module", exports: { ".": { default: "./dist/index.js" } } };

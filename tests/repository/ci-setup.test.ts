@@ -1,11 +1,10 @@
 /** What `npm test` and `.ci/run` start. */
 
-import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, delimiter, join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { tasks } from "../../tools/run/tasks.mjs";
-import { patchFiles } from "../../tools/tests/patch-files.ts";
+import { tasks } from "../../tools/run/tasks.ts";
 import { runCommand } from "../run-command.ts";
 
 const repository = join(import.meta.dirname, "../..");
@@ -31,27 +30,27 @@ test(".ci/run asks for all tests", async () => {
   expect(output).toContain("npm test -- --all\n");
 });
 
-function writeReport(name: string, ...statuses: string[]): string {
+function writeReport(...statuses: string[]): string {
   const assertionResults = statuses.map((status) => ({
     status,
     fullName: "t",
     failureMessages: [],
   }));
   const report = { testResults: [{ name: "a.test.ts", assertionResults }] };
-  return `echo '${JSON.stringify(report)}' >reports/${name}.json`;
+  return `echo '${JSON.stringify(report)}' >reports/vitest.json`;
 }
 
 test.for([
-  [writeReport("vitest-previous", "passed"), 0, /\n2 passed, 0 failed, 0 skipped\n$/],
-  [writeReport("vitest-previous", "skipped"), 1, /\n1 passed, 0 failed, 1 skipped\n$/],
+  [writeReport("passed", "passed"), 0, /\n2 passed, 0 failed, 0 skipped\n$/],
+  [writeReport("passed", "skipped"), 1, /\n1 passed, 0 failed, 1 skipped\n$/],
   [
-    `${writeReport("vitest-previous", "failed", "failed")}; exit 1`,
+    `${writeReport("passed", "failed", "failed")}; exit 1`,
     1,
-    /failed: a.test.ts on the previous Node: t\n.*\n1 passed, 2 failed, 0 skipped\n$/s,
+    /failed: a.test.ts: t\n.*\n1 passed, 2 failed, 0 skipped\n$/s,
   ],
-  ["exit 1", 1, /\n1 passed, 1 failed, 0 skipped\n$/],
-] as const)(".ci/run counts the step on the previous Node (%#)", async ([step, code, ending]) => {
-  const npm = `${writeReport("vitest", "passed")}; ${step}`;
+  [`${writeReport("passed")}; exit 1`, 1, /\n1 passed, 1 failed, 0 skipped\n$/],
+  ["exit 1", 1, /\n0 passed, 1 failed, 0 skipped\n$/],
+] as const)(".ci/run ends with the counts (%#)", async ([npm, code, ending]) => {
   const result = await runCi({ dpkg: "", "apt-get": "", npm });
   expect(result).toEqual({ code, output: expect.stringMatching(ending) });
 });
@@ -75,13 +74,10 @@ test.for([
   expect(steps.find(({ name }) => name === "servers")?.environment).toEqual({ CI: "true" });
 });
 
-test("`npm test -- --all` ends on the previous Node, with the test of each patch of Node", () => {
-  expect(stepsOf("--all").at(-1)).toMatchObject({
-    name: "tests on the previous Node",
-    environment: { QUICK: "with-patches", CI: "true" },
-  });
+test("each patch of Node has the test that the manual names", () => {
   const page = readFileSync(join(repository, "docs/architecture.md"), "utf8");
   const documented = page.match(/(?<=`)[\w-]+\.test\.ts/g);
-  const existing = patchFiles.filter((file) => existsSync(join(repository, file)));
-  expect(new Set(existing.map((file) => basename(file)))).toEqual(new Set(documented));
+  const files = globSync("{packages,examples}/*/test/*.test.ts", { cwd: repository });
+  const existing = new Set(files.map((file) => basename(file)));
+  expect(documented?.filter((name) => !existing.has(name))).toEqual([]);
 });

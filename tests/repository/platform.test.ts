@@ -1,34 +1,10 @@
-/** What the task runner does on each platform and Node version. */
+/** What the task runner does on each platform. */
 
 import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { platformProblem } from "../../tools/run/platform.mjs";
-import { pinnedManifest } from "../../tools/run/small-install.mjs";
-import { needsOf } from "../../tools/run/tasks.mjs";
-import { withoutShell } from "../../tools/run/without-shell.mjs";
-
-test.each([
-  { platform: "linux-x64", version: "v20.0.0", task: "test" },
-  { platform: "darwin-arm64", version: "v20.19.0", task: "test" },
-  { platform: "linux-x64-musl", version: "v22.19.0", task: "start" },
-  { platform: "linux-x64-musl", version: "v22.19.0", task: "engenho" },
-  { platform: "win32-arm64", version: "v22.19.0", task: "pack" },
-  { platform: "linux-x64-musl", version: "v26.1.0", task: "test" },
-])("$platform with Node $version can run $task", ({ task, ...machine }) => {
-  expect(platformProblem(machine, needsOf(task).node)).toBeUndefined();
-});
-
-test.each([
-  { platform: "linux-x64", version: "v18.20.4", task: "start", needed: "20.0" },
-  { platform: "linux-x64-musl", version: "v22.18.0", task: "start", needed: "22.19" },
-  { platform: "linux-x64-musl", version: "v24.21.0", task: "test", needed: "26.0" },
-])("$platform with Node $version is told in one line", ({ task, needed, ...machine }) => {
-  const problem = platformProblem(machine, needsOf(task).node);
-  expect(problem).toContain(`Node ${needed} or later is needed`);
-  expect(problem).toContain(machine.version);
-  expect(problem).not.toContain("\n");
-});
+import { pinnedManifest } from "../../tools/run/small-install.ts";
+import { withoutShell } from "../../tools/run/without-shell.ts";
 
 test.each(["knip", "oxfmt", "oxlint", "pnpm", "tsc", "vitest"])(
   "on Windows, Node starts the script of %s",
@@ -51,7 +27,7 @@ test("the small install pins every runtime dependency to the lockfile's version"
 });
 
 test("on Windows, npm start names its directory by an address, which is never refused", () => {
-  const module = new URL("../../tools/run/tasks.mjs", import.meta.url).href;
+  const module = new URL("../../tools/run/tasks.ts", import.meta.url).href;
   const script = `
     Object.defineProperty(process, "platform", { value: "win32" });
     const { tasks } = await import(${JSON.stringify(module)});

@@ -5,7 +5,7 @@ import { once } from "node:events";
 import { expect, test } from "vitest";
 import { runCommand } from "../run-command.ts";
 
-const runner = new URL("../../tools/run/run-steps.mjs", import.meta.url);
+const runner = new URL("../../tools/run/run-steps.ts", import.meta.url);
 
 /** A program that runs these stages, as tools/run.mjs does. */
 function program(stages: readonly (readonly object[])[]): readonly string[] {

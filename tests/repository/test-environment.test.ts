@@ -3,7 +3,7 @@
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { testEnvironment } from "../../tools/run/test-environment.mjs";
+import { testEnvironment } from "../../tools/run/test-environment.ts";
 
 function inTests(shell: NodeJS.ProcessEnv, installs: boolean) {
   return { ...shell, ...testEnvironment(shell, { installs }) };

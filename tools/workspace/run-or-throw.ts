@@ -1,7 +1,7 @@
 /** Runs a program that has to succeed. */
 
 import { execFile } from "node:child_process";
-import { withoutShell } from "../run/without-shell.mjs";
+import { withoutShell } from "../run/without-shell.ts";
 
 /** Only for programs that hang. */
 const TIMEOUT_MS = 300_000;

@@ -4,9 +4,9 @@
 const oldestVersions = { Bun: "1.5", Deno: "2.9.6" };
 
 const other = Object.entries(oldestVersions).find(([each]) => versionOf(each) !== "");
-const [name, oldest] = other ?? ["Node", "22.19"];
+const [name, oldest] = other ?? ["Node", "26"];
 
-/** Such as `Node 24.1.0` or `Bun 1.5.0`. */
+/** Such as `Node 26.1.0` or `Bun 1.5.0`. */
 export const runtime: string = `${name} ${versionOf(name)}`;
 
 /** Says what to do, if this version is too old. */

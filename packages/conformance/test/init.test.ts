@@ -121,7 +121,7 @@ describe("conformance init", () => {
     const { status } = await runHere(["init", directory, "--name", "@acme/redis"]);
     expect(status).toBe(0);
     const text = readFileSync(join(directory, "package.json"), "utf8");
-    expect(JSON.parse(text)).toMatchObject({ name: "@acme/redis", engines: { node: ">=22.19" } });
+    expect(JSON.parse(text)).toMatchObject({ name: "@acme/redis", engines: { node: ">=26" } });
     expect(readFileSync(join(directory, "conformance.ts"), "utf8")).toContain('name: "redis",');
   });
 

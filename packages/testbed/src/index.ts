@@ -35,6 +35,7 @@ export { serverForTests } from "./servers/server-for-tests.ts";
 export { storageTestsForTests } from "./servers/storage-tests.ts";
 export { kubernetesYaml } from "./servers/yaml-reader.ts";
 export { startSystemd, type SystemdMachine, systemdProblem } from "./systemd/start-systemd.ts";
+export { muslTree, wineTree } from "./debian/platform-trees.ts";
 export { minio } from "./servers/minio.ts";
 export { type Minio, startMinio } from "./minio/start-minio.ts";
 export { oldestPostgres, pgbouncer, postgres } from "./servers/postgres.ts";

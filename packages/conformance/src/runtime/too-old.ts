@@ -6,7 +6,7 @@ const oldestVersions = { Bun: "1.5", Deno: "2.9.6" };
 /** Says what is needed, if this version of Node, Bun or Deno is too old. */
 export function whyTooOld(): string | undefined {
   const other = Object.entries(oldestVersions).find(([name]) => versionOf(name) !== "");
-  const [name, oldest] = other ?? ["Node", "22.19"];
+  const [name, oldest] = other ?? ["Node", "26"];
   if (rankOf(versionOf(name)) >= rankOf(oldest)) return undefined;
   return `this is ${name} ${versionOf(name)}; ${oldest} or newer is needed`;
 }

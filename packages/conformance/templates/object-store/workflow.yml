@@ -11,11 +11,6 @@ jobs:
   conformance:
     runs-on: ubuntu-latest
     timeout-minutes: 30
-    strategy:
-      fail-fast: false
-      matrix:
-        # The oldest supported version and the current one.
-        node: ["22.19", "26"]
     services:
       etcd:
         image: quay.io/coreos/etcd:v3.6.0
@@ -29,7 +24,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
       # Needs a committed package-lock.json.
       - run: npm ci
       - run: npm run check
@@ -50,6 +45,6 @@ jobs:
       - uses: actions/upload-artifact@v7
         if: always()
         with:
-          name: conformance-node-${{ matrix.node }}
+          name: conformance
           path: reports
           if-no-files-found: ignore

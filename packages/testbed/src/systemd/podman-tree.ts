@@ -7,7 +7,7 @@ import { existsSync } from "node:fs";
 import { cp, mkdir, readdir, rm, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { mustRun, runProgram } from "../servers/run-program.ts";
-import { cachedTree } from "./cached-tree.ts";
+import { cachedTree } from "../debian/cached-tree.ts";
 
 /** podman, docker, their dependencies beyond a minimal Debian, and busybox for the test image. */
 const packages = [

@@ -37,15 +37,15 @@ export function packageJson(name: string, start: Start, kit: KitSource): object 
       ...Object.fromEntries(tools),
       ...start.devDependencies,
     },
-    engines: { node: ">=22.19" },
+    engines: { node: ">=26" },
   };
 }
 
 /** For type checking. `erasableSyntaxOnly` keeps the sources runnable by Node without a build. */
 export const tsconfig: object = {
   compilerOptions: {
-    target: "es2024",
-    lib: ["es2024", "esnext.disposable"],
+    target: "es2026",
+    lib: ["es2026", "esnext.disposable"],
     types: ["node"],
     module: "nodenext",
     noEmit: true,

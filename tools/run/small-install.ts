@@ -15,23 +15,23 @@ import {
   writeFileSync,
 } from "node:fs";
 import { join, resolve } from "node:path";
-import { npmInstall } from "./npm-install.mjs";
+import { npmInstall } from "./npm-install.ts";
 
 /** Holds the fingerprint of a complete install, and is empty during one. */
 const MARKER = "node_modules/.small-install";
 
-/** The marker, and a fetched Node, which may be the running one. */
-const KEPT = new Set([".bin", ".cache", ".small-install", "node", "node.exe"]);
+/** The marker, and the folder in which npm is installing. */
+const KEPT = new Set([".cache", ".small-install"]);
 
-export function hasSmallInstall() {
+export function hasSmallInstall(): boolean {
   return existsSync(MARKER);
 }
 
-export function isSmallInstallCurrent() {
+export function isSmallInstallCurrent(): boolean {
   return hasSmallInstall() && readFileSync(MARKER, "utf8") === fingerprint();
 }
 
-export function installSmall() {
+export function installSmall(): void {
   const { dependencies } = JSON.parse(readFileSync("package.json", "utf8"));
   const manifest = pinnedManifest(dependencies, readFileSync("pnpm-lock.yaml", "utf8"));
   npmInstall(manifest, resolve("node_modules/.cache"), (modules) => {
@@ -50,7 +50,7 @@ export function installSmall() {
   writeFileSync(MARKER, fingerprint());
 }
 
-export function removeSmallInstall() {
+export function removeSmallInstall(): void {
   writeFileSync(MARKER, "");
   clearModules();
   rmSync(MARKER);
@@ -58,13 +58,13 @@ export function removeSmallInstall() {
 
 /**
  * A package.json that makes npm choose the versions in pnpm's lockfile.
- * @param {Readonly<Record<string, string>>} dependencies The root's, with their ranges.
- * @param {string} lockfile
- * @returns {{ dependencies: Record<string, string>, overrides: Record<string, string> }}
+ * @param dependencies The root's, with their ranges.
  */
-export function pinnedManifest(dependencies, lockfile) {
-  /** @type {Map<string, Set<string>>} */
-  const locked = new Map();
+export function pinnedManifest(
+  dependencies: Readonly<Record<string, string>>,
+  lockfile: string,
+): { dependencies: Record<string, string>; overrides: Record<string, string> } {
+  const locked: Map<string, Set<string>> = new Map();
   const entries = lockfile.matchAll(/^ {2}'?(@?[^\s@']+)@(\d[^\s:'(]*)'?:/gm);
   for (const [, name = "", version = ""] of entries)
     locked.set(name, (locked.get(name) ?? new Set()).add(version));
@@ -80,30 +80,22 @@ export function pinnedManifest(dependencies, lockfile) {
   return { dependencies: Object.fromEntries(pinned), overrides };
 }
 
-/**
- * The versions that the root itself uses. A tool may lock another version of the same package.
- * @param {string} lockfile
- * @returns {Map<string, string>}
- */
-function rootVersions(lockfile) {
+/** The versions that the root itself uses. A tool may lock another version of the same package. */
+function rootVersions(lockfile: string): Map<string, string> {
   const [importer = ""] = /^ {2}\.:\n(?: {4}.*\n)*/m.exec(lockfile) ?? [];
   const entries = importer.matchAll(/^ {6}'?([^\s']+)'?:\n.*\n {8}version: ([^\s(]+)/gm);
   return new Map([...entries].map(([, name = "", version = ""]) => [name, version]));
 }
 
-function clearModules() {
-  for (const directory of ["node_modules", "node_modules/.bin"].filter((path) =>
-    existsSync(path),
-  )) {
-    for (const name of readdirSync(directory).filter((each) => !KEPT.has(each)))
-      rmSync(join(directory, name), { recursive: true, force: true });
-  }
+function clearModules(): void {
+  for (const name of readdirSync("node_modules").filter((each) => !KEPT.has(each)))
+    rmSync(join("node_modules", name), { recursive: true, force: true });
 }
 
 /**
  * Changes with the lockfile, and when a clone is used from another platform, such as a container.
  */
-function fingerprint() {
+function fingerprint(): string {
   const { platform, arch } = process;
   const location = platform === "win32" ? process.cwd() : "";
   return createHash("sha256")

@@ -2,22 +2,25 @@
 
 import { spawnSync } from "node:child_process";
 import { tmpdir } from "node:os";
-import { isAtLeast } from "./platform.mjs";
-import { testEnvironment } from "./test-environment.mjs";
+import { testEnvironment } from "./test-environment.ts";
 
-/**
- * One command.
- * @typedef {object} Step
- * @property {string} name The name that is printed.
- * @property {readonly string[]} command Found on PATH, node_modules/.bin first.
- * @property {Readonly<Record<string, string | undefined>>} [environment] Environment variables to
- *   set, or with `undefined` to remove.
- * @property {boolean} [live] Shows its output while it runs; others show theirs only if they fail.
- * @property {boolean} [hasLastWord] Prints its own result, so no summary line follows a success.
- * @property {string} [announce] Printed before a slow step.
- */
+/** One command. */
+export interface Step {
+  /** The name that is printed. */
+  readonly name: string;
+  /** Found on PATH, node_modules/.bin first. */
+  readonly command: readonly string[];
+  /** Environment variables to set, or with `undefined` to remove. */
+  readonly environment?: Readonly<Record<string, string | undefined>>;
+  /** Shows its output while it runs; others show theirs only if they fail. */
+  readonly live?: boolean;
+  /** Prints its own result, so no summary line follows a success. */
+  readonly hasLastWord?: boolean;
+  /** Printed before a slow step. */
+  readonly announce?: string;
+}
 
-/** @typedef {readonly (readonly Step[])[]} Stages */
+export type Stages = readonly (readonly Step[])[];
 
 /** The suite refuses a bare path if a file such as package.json happens to lie there. */
 const temporaryAddress = `dir:${tmpdir().replaceAll(/[%?]/g, encodeURIComponent)}`;
@@ -27,15 +30,6 @@ const SUBJECTS = [
   // The subject simulates power losses. Windows does not promise to survive one.
   process.platform === "win32" ? temporaryAddress : "packages/backend-fs/conformance.ts",
 ];
-
-/** The oldest Node that the published packages support. */
-const OLDEST_FOR_USERS = "22.19";
-
-/** Node 22 cannot parse the `await using` in the command's sources, so tsx compiles them for it. */
-const compiler =
-  isAtLeast(process.version, OLDEST_FOR_USERS) && !isAtLeast(process.version, "24.0")
-    ? ["--import", "tsx"]
-    : [];
 
 /** The tests that need no real server, no root and no POSIX system. */
 const PORTABLE_TESTS = [
@@ -60,14 +54,9 @@ const SPEC = ["node", "--conditions=@engenho/source", "tools/spec/main.ts"];
  */
 const lessCollecting = { GOGC: "400" };
 
-/** @type {Step} */
-const types = { name: "types", command: ["tsc", "-b"], environment: lessCollecting };
+const types: Step = { name: "types", command: ["tsc", "-b"], environment: lessCollecting };
 
-/**
- * @param {readonly string[]} passedArguments
- * @returns {Step}
- */
-function lint(passedArguments) {
+function lint(passedArguments: readonly string[]): Step {
   return {
     name: "lint",
     command: ["oxlint", "--deny-warnings", "--no-error-on-unmatched-pattern", ...passedArguments],
@@ -77,11 +66,10 @@ function lint(passedArguments) {
 
 /**
  * The static checks, slowest first.
- * @param {readonly string[]} paths Limits the two slow checks, lint and doc comments, to these
+ * @param paths Limits the two slow checks, lint and doc comments, to these
  *   paths. Empty: no limit.
- * @returns {readonly Step[]}
  */
-function checks(paths = []) {
+function checks(paths: readonly string[] = []): readonly Step[] {
   return [
     types,
     lint(paths),
@@ -97,15 +85,14 @@ function checks(paths = []) {
   ];
 }
 
-/** @type {Step} */
-const build = { name: "build", command: ["node", "tools/build.ts"], environment: lessCollecting };
+const build: Step = {
+  name: "build",
+  command: ["node", "tools/build.ts"],
+  environment: lessCollecting,
+};
 
-/**
- * Runs the benchmarks. --expose-gc lets each case start without garbage.
- * @param {readonly string[]} passedArguments
- * @returns {Step}
- */
-function bench(passedArguments) {
+/** Runs the benchmarks. --expose-gc lets each case start without garbage. */
+function bench(passedArguments: readonly string[]): Step {
   const options = ["--expose-gc", "--conditions=@engenho/source"];
   const command = ["node", ...options, "bench/src/main.ts", ...passedArguments];
   return { name: "bench", command, live: true };
@@ -114,41 +101,28 @@ function bench(passedArguments) {
 /**
  * Runs vitest under Linux's batch scheduling policy where that is allowed. A process that wakes up
  * then does not preempt the running one, which saves about 5% of CPU time.
- * @returns {readonly string[]}
  */
-function vitest() {
+function vitest(): readonly string[] {
   const policy = ["--batch", "0"];
   const isAllowed = spawnSync("chrt", [...policy, "true"]).status === 0;
   return [...(isAllowed ? ["chrt", ...policy] : []), "vitest", "run"];
 }
 
-/** Finds or builds the servers of the tests. @type {Step} */
-const servers = { name: "servers", command: ["node", TESTBED, "prepare"], live: true };
+/** Finds or builds the servers of the tests. */
+const servers: Step = { name: "servers", command: ["node", TESTBED, "prepare"], live: true };
 
-/**
- * @param {string} name
- * @param {readonly string[]} args
- * @returns {Step}
- */
-function suite(name, args) {
+function suite(name: string, args: readonly string[]): Step {
   const bin = "packages/conformance/src/cli/bin.ts";
   const environment = testEnvironment(process.env, { installs: false });
   return { name, command: ["node", "--conditions=@engenho/source", bin, ...args], environment };
 }
 
-/**
- * @param {readonly string[]} passedArguments
- * @returns {Step}
- */
-function testFiles(passedArguments) {
+function testFiles(passedArguments: readonly string[]): Step {
   return { name: "tests", command: [...vitest(), ...passedArguments], live: true };
 }
 
-/**
- * What runs with only Node, as an ordinary user.
- * @returns {Stages}
- */
-function quickTests() {
+/** What runs with only Node, as an ordinary user. */
+function quickTests(): Stages {
   const interop = suite("snapshot interop between them", ["interop", ...SUBJECTS]);
   const conformance = {
     ...suite("quick conformance suite on memory and on a directory", [
@@ -172,72 +146,36 @@ function quickTests() {
 /**
  * With `CI=true`, a test fails if it lacks a server or root. Every CI service sets that variable,
  * so it cannot say which tests the caller wants.
- * @param {"true" | undefined} value
- * @param {Stages} stages
- * @returns {Stages}
  */
-function withCi(value, stages) {
+function withCi(value: "true" | undefined, stages: Stages): Stages {
   return stages.map((steps) =>
     steps.map((step) => ({ ...step, environment: { ...step.environment, CI: value } })),
   );
 }
 
-/**
- * @param {readonly string[]} passedArguments `--all`, `--previous`, and arguments for vitest.
- * @returns {Stages}
- */
-function tests(passedArguments) {
+/** @param passedArguments `--all`, and arguments for vitest. */
+function tests(passedArguments: readonly string[]): Stages {
   if (passedArguments.length === 0) return withCi(undefined, quickTests());
   if (!passedArguments.includes("--all")) return selectedTests(passedArguments);
   const selection = passedArguments.filter((argument) => argument !== "--all");
   if (selection.length > 0) return withCi("true", selectedTests(selection));
-  const all = isLinux ? [...selectedTests([]), [onPreviousNode([])]] : [[build], ...quickTests()];
+  const all = isLinux ? selectedTests([]) : [[build], ...quickTests()];
   return withCi("true", [checks(), ...all]);
 }
 
-/**
- * @param {readonly string[]} passedArguments `--previous`, and arguments for vitest. Those select
- *   from all tests.
- * @returns {Stages}
- */
-function selectedTests(passedArguments) {
+/** @param passedArguments For vitest. They select from all tests. */
+function selectedTests(passedArguments: readonly string[]): Stages {
   // Coverage counts only the sources.
   const environment = { BUILT: String(!passedArguments.includes("--coverage")) };
-  const files = passedArguments.includes("--previous")
-    ? onPreviousNode(passedArguments.filter((argument) => argument !== "--previous"))
-    : { ...testFiles(passedArguments), environment };
+  const files = { ...testFiles(passedArguments), environment };
   return [[build], isLinux ? [servers] : [], [files]];
 }
 
-/**
- * @param {readonly string[]} selection For vitest. Empty: the quick files, and those of
- *   tools/tests/patch-files.ts.
- * @returns {Step}
- */
-function onPreviousNode(selection) {
-  const reports = [
-    "--reporter=minimal",
-    "--reporter=json",
-    "--outputFile.json=reports/vitest-previous.json",
-  ];
-  return {
-    name: "tests on the previous Node",
-    command: ["node", "tools/tests/on-previous-node.ts", ...reports, ...selection],
-    environment: { BUILT: "true", QUICK: selection.length === 0 ? "with-patches" : undefined },
-    live: true,
-  };
-}
-
-/**
- * Runs a program of the workspace from source. The program prints its own result.
- * @param {string} name
- * @param {string} file
- * @returns {(passedArguments: readonly string[]) => Step}
- */
-function program(name, file) {
+/** Runs a program of the workspace from source. The program prints its own result. */
+function program(name: string, file: string): (passedArguments: readonly string[]) => Step {
   return (passedArguments) => ({
     name,
-    command: ["node", ...compiler, "--conditions=@engenho/source", file, ...passedArguments],
+    command: ["node", "--conditions=@engenho/source", file, ...passedArguments],
     live: true,
     hasLastWord: true,
   });
@@ -252,8 +190,7 @@ const faults = program("faults", "packages/backend-raft/test/faults/cli/main.ts"
 const soak = program("soak", "tools/soak/main.ts");
 const engenho = program("engenho", "packages/cli/src/bin.ts");
 
-/** @type {Readonly<Record<string, (passedArguments: readonly string[]) => Stages>>} */
-export const tasks = {
+export const tasks: Readonly<Record<string, (passedArguments: readonly string[]) => Stages>> = {
   start: (passedArguments) => [
     [
       {
@@ -331,18 +268,7 @@ export const tasks = {
   test: tests,
 };
 
-/**
- * What a task needs before it starts.
- * @typedef {object} Needs
- * @property {string} node The oldest Node that runs it. An older one is replaced with Node 26.
- * @property {boolean} tools Whether it needs the development tools.
- */
-
-/**
- * @param {string} task
- * @returns {Needs}
- */
-export function needsOf(task) {
-  if (task === "start" || task === "engenho") return { node: OLDEST_FOR_USERS, tools: false };
-  return { node: task === "pack" || task === "build" ? OLDEST_FOR_USERS : "26.0", tools: true };
+/** Whether a task needs the development tools, and not only the runtime dependencies. */
+export function needsTools(task: string): boolean {
+  return task !== "start" && task !== "engenho";
 }

@@ -1,12 +1,11 @@
 /** Runs steps in stages, reports each result, and leaves no child process behind. */
 
-import { spawn } from "node:child_process";
+import { type ChildProcess, spawn } from "node:child_process";
 import { appendFileSync } from "node:fs";
 import { constants } from "node:os";
 import { delimiter, resolve } from "node:path";
-import { withoutShell } from "./without-shell.mjs";
-
-/** @typedef {import("./tasks.mjs").Step} Step */
+import type { Stages, Step } from "./tasks.ts";
+import { withoutShell } from "./without-shell.ts";
 
 /** How many steps of one stage run at once. */
 const CONCURRENCY = 2;
@@ -17,23 +16,20 @@ delete process.env["ENGENHO_STEP_TIMES"];
 
 /**
  * Runs the stages one after another, in the current directory; the first failure ends it all.
- * @param {import("./tasks.mjs").Stages} stages
- * @returns {Promise<number>} The exit code.
+ * @returns The exit code.
  */
-export async function runSteps(stages) {
-  const children = new Set();
-  /** @type {number} */
+export async function runSteps(stages: Stages): Promise<number> {
+  const children = new Set<ChildProcess>();
   let exitCode = 0;
-  const stop = (/** @type {NodeJS.Signals} */ signal) => {
+  const stop = (signal: NodeJS.Signals): void => {
     for (const child of children) child.kill(signal);
   };
-  const interrupted = (/** @type {NodeJS.Signals} */ signal) => {
+  const interrupted = (signal: NodeJS.Signals): void => {
     exitCode = 128 + constants.signals[signal];
     stop(signal);
   };
 
-  /** @param {Step[]} queue */
-  const work = async (queue) => {
+  const work = async (queue: Step[]): Promise<void> => {
     for (let step = queue.shift(); step !== undefined && exitCode === 0; step = queue.shift()) {
       const { code, output, seconds } = await runStep(step, children);
       if (exitCode !== 0) return; // Stopped because of another: not this step's fault.
@@ -60,12 +56,11 @@ export async function runSteps(stages) {
   return exitCode;
 }
 
-/**
- * @param {Step} step
- * @param {Set<import("node:child_process").ChildProcess>} children Holds the child while it runs.
- * @returns {Promise<{ code: number, output: string, seconds: string }>}
- */
-function runStep({ command, environment, name, live, announce }, children) {
+/** @param children Holds the child while it runs. */
+function runStep(
+  { command, environment, name, live, announce }: Step,
+  children: Set<ChildProcess>,
+): Promise<{ code: number; output: string; seconds: string }> {
   const [file = "", ...args] = withoutShell(command);
   const started = performance.now();
   if (announce !== undefined) console.log(`… ${announce}`);
@@ -80,9 +75,8 @@ function runStep({ command, environment, name, live, announce }, children) {
       stdio: live ? "inherit" : ["ignore", "pipe", "pipe"],
     });
     children.add(child);
-    /** @type {string[]} */
-    const output = [];
-    const keep = (/** @type {string} */ text) => output.push(text);
+    const output: string[] = [];
+    const keep = (text: string) => output.push(text);
     child.stdout?.setEncoding("utf8").on("data", keep);
     child.stderr?.setEncoding("utf8").on("data", keep);
     child.on("error", (error) => output.push(error.message));

@@ -1,31 +1,27 @@
 /**
  * Writes a package's JavaScript as a few files, because Node spends most of a short command on
- * finding and loading modules. Other packages stay imports, so that all share one SDK. Plain
- * JavaScript, because an install by git URL runs it on Node 20.
+ * finding and loading modules. Other packages stay imports, so that all share one SDK.
  */
 
 import { readdirSync, readFileSync, realpathSync } from "node:fs";
 import { isAbsolute, join, posix, relative, sep } from "node:path";
-import { build } from "rolldown";
+import { build, type Plugin } from "rolldown";
 import { transformSync } from "rolldown/utils";
-import { locatedModules } from "./located-modules.mjs";
+import { locatedModules } from "./located-modules.ts";
 
 /**
  * Exports, commands and workers get the same path in `dist` that they have in `src`. A module that
  * uses `import.meta` stays in its directory. Other shared code goes to `dist/chunks`.
- * @param {string} path The package's directory.
+ * @param path The package's directory.
  */
-export async function bundlePackage(path) {
+export async function bundlePackage(path: string): Promise<void> {
   const directory = realpathSync(path);
   await build({
     cwd: directory,
     // With "node", the bundler's helpers would import Node, which the SDK's main entry must not.
     platform: "neutral",
     external: (specifier) =>
-      !/^[.#]/.test(specifier) && !isAbsolute(specifier) && !isHelper(specifier),
-    resolve: { conditionNames: ["@engenho/source"] },
-    // Node 22 has no `await using`.
-    transform: { target: "es2024" },
+      !specifier.startsWith(".") && !isAbsolute(specifier) && !isHelper(specifier),
     preserveEntrySignatures: "strict",
     plugins: [entries(directory)],
     output: {
@@ -39,20 +35,13 @@ export async function bundlePackage(path) {
   });
 }
 
-/**
- * The bundler adds these imports itself when it rewrites newer syntax.
- * @param {string} specifier
- */
-function isHelper(specifier) {
+/** The bundler adds these imports itself when it rewrites newer syntax. */
+function isHelper(specifier: string): boolean {
   return specifier.includes("@oxc-project");
 }
 
-/**
- * Adds the package's entries, and fails the build if a module would be missing or misplaced.
- * @param {string} directory
- * @returns {import("rolldown").Plugin}
- */
-function entries(directory) {
+/** Adds the package's entries, and fails the build if a module would be missing or misplaced. */
+function entries(directory: string): Plugin {
   const source = join(directory, "src");
   const modules = readdirSync(source, { recursive: true, encoding: "utf8" })
     .filter((path) => path.endsWith(".ts") && !path.endsWith(".d.ts"))
@@ -61,7 +50,7 @@ function entries(directory) {
   const { readers, targets } = locatedModules(source, modules);
   const loadedFromOutside = new Set([...declaredEntries(directory), ...targets]);
   const innerReaders = readers.filter((module) => !loadedFromOutside.has(module));
-  const entryName = (/** @type {string} */ module) =>
+  const entryName = (module: string): string =>
     relative(directory, module)
       .replaceAll(sep, "/")
       .replaceAll(/^src\/|\.ts$/g, "");
@@ -98,12 +87,6 @@ function entries(directory) {
         delete bundle[fileName];
         delete bundle[`${fileName}.map`];
       }
-      // Only `src` is published, so the map of an export from elsewhere would name missing files.
-      for (const file of files) {
-        if (!file.isEntry || modules.includes(file.facadeModuleId ?? "")) continue;
-        file.code = file.code.replace(/\/\/# sourceMappingURL=.*\s*$/, "");
-        delete bundle[`${file.fileName}.map`];
-      }
       for (const reader of readers) {
         const file = files.find(({ moduleIds }) => moduleIds.includes(reader));
         if (file && posix.dirname(file.fileName) === posix.dirname(entryName(reader))) continue;
@@ -119,31 +102,25 @@ function entries(directory) {
   };
 }
 
-/**
- * The sources of the package's exports and commands.
- * @param {string} directory
- * @returns {readonly string[]}
- */
-function declaredEntries(directory) {
+/** The sources of the package's exports and commands. */
+function declaredEntries(directory: string): readonly string[] {
   const { exports, bin = {} } = JSON.parse(readFileSync(join(directory, "package.json"), "utf8"));
-  const exported = Object.values(exports).flatMap(
-    (target) => target["@engenho/source"] ?? target.default ?? [],
+  const exported = Object.values<Readonly<Record<string, string>>>(exports).flatMap(
+    (target) => target["@engenho/source"] ?? target["default"] ?? [],
   );
-  return [...exported, ...Object.values(bin)].map((built) =>
+  return [...exported, ...Object.values<string>(bin)].map((built) =>
     join(directory, built.replace(/^\.\/dist\/(.*)\.js$/, "src/$1.ts")),
   );
 }
 
-/** @param {string | null} module */
-function withoutEntry(module) {
+function withoutEntry(module: string | null): string {
   return (
     `${module} has no entry in the build: import it, or write its path in one string, ` +
     'such as "./name.ts", in the module that finds it through import.meta'
   );
 }
 
-/** @param {string} module */
-function hasOnlyTypes(module) {
+function hasOnlyTypes(module: string): boolean {
   const { code } = transformSync(module, readFileSync(module, "utf8"));
   return ["", "export {};"].includes(code.replaceAll(/\/\*.*?\*\/|\/\/[^\n]*/gs, "").trim());
 }

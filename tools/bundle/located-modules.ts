@@ -7,21 +7,21 @@ import { existsSync, readFileSync } from "node:fs";
 import { dirname, resolve, sep } from "node:path";
 import { parseSync, Visitor } from "rolldown/utils";
 
-/**
- * @typedef {object} LocatedModules
- * @property {readonly string[]} readers Modules that read their location from `import.meta`.
- * @property {readonly string[]} targets Modules that a reader names by a relative path.
- */
+export interface LocatedModules {
+  /** Modules that read their location from `import.meta`. */
+  readonly readers: readonly string[];
+  /** Modules that a reader names by a relative path. */
+  readonly targets: readonly string[];
+}
 
 /**
- * @param {string} source The package's `src` directory.
- * @param {readonly string[]} modules The absolute paths of all modules in it.
- * @returns {LocatedModules}
+ * @param source The package's `src` directory.
+ * @param modules The absolute paths of all modules in it.
  * @throws Error If a reader names a file in `src` that is not a module, which `dist` would lack.
  */
-export function locatedModules(source, modules) {
-  const readers = [];
-  const targets = new Set();
+export function locatedModules(source: string, modules: readonly string[]): LocatedModules {
+  const readers: string[] = [];
+  const targets = new Set<string>();
   for (const module of modules) {
     const paths = relativePathsOfReader(module);
     if (paths === undefined) continue;
@@ -43,20 +43,18 @@ export function locatedModules(source, modules) {
 }
 
 /**
- * @param {string} module
- * @returns {readonly string[] | undefined} Its strings that start with `./` or `../`, except those
+ * @returns Its strings that start with `./` or `../`, except those
  *   of imports. Undefined if it does not read its location.
  */
-function relativePathsOfReader(module) {
+function relativePathsOfReader(module: string): readonly string[] | undefined {
   const text = readFileSync(module, "utf8");
   if (!text.includes("import.meta")) return undefined;
   const { program, module: record } = parseSync(module, text);
   if (record.importMetas.length === 0) return undefined;
 
-  /** @type {string[]} */
-  const strings = [];
-  const specifiers = new Set();
-  const skipSpecifier = (/** @type {{ source: unknown }} */ node) => {
+  const strings: string[] = [];
+  const specifiers = new Set<unknown>();
+  const skipSpecifier = (node: { source: unknown }) => {
     specifiers.add(node.source);
   };
   new Visitor({

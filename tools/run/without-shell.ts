@@ -9,18 +9,17 @@ import { fileURLToPath } from "node:url";
 
 const modules = fileURLToPath(new URL("../../node_modules", import.meta.url));
 
-/**
- * The script of each tool whose package.json does not lead to it by the tool's name.
- * @type {Readonly<Record<string, string>>}
- */
-const SCRIPTS = { pnpm: "pnpm/bin/pnpm.mjs", tsc: "typescript/bin/tsc" };
+/** The script of each tool whose package.json does not lead to it by the tool's name. */
+const SCRIPTS: Readonly<Record<string, string>> = {
+  pnpm: "pnpm/bin/pnpm.mjs",
+  tsc: "typescript/bin/tsc",
+};
 
-/**
- * @param {readonly string[]} command
- * @param {string} platform
- * @returns {readonly string[]} A command that `spawn` can start.
- */
-export function withoutShell(command, platform = process.platform) {
+/** @returns A command that `spawn` can start. */
+export function withoutShell(
+  command: readonly string[],
+  platform: string = process.platform,
+): readonly string[] {
   if (platform !== "win32") return command;
   const [tool = "", ...args] = command;
   if (tool === "npm") return [process.execPath, npmScript(), ...args];
@@ -28,17 +27,13 @@ export function withoutShell(command, platform = process.platform) {
   return script === undefined ? command : ["node", script, ...args];
 }
 
-function npmScript() {
+function npmScript(): string {
   const running = process.env["npm_execpath"];
   if (running?.endsWith("npm-cli.js")) return running;
   return join(dirname(process.execPath), "node_modules/npm/bin/npm-cli.js");
 }
 
-/**
- * @param {string} tool
- * @returns {string | undefined}
- */
-function scriptOf(tool) {
+function scriptOf(tool: string): string | undefined {
   const known = SCRIPTS[tool];
   if (known !== undefined) return join(modules, known);
   const manifest = join(modules, tool, "package.json");

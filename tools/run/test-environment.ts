@@ -34,11 +34,14 @@ const forInstalls = [
 const ownAddresses = "localhost,127.0.0.1,::1,127.0.0.0/8,198.18.0.0/15";
 
 /**
- * @param {NodeJS.ProcessEnv} shell The user's variables.
- * @param {{ installs: boolean }} run Whether some of its tests install packages.
- * @returns {Record<string, string | undefined>} Variables to set, or with `undefined` to remove.
+ * @param shell The user's variables.
+ * @param run Whether some of its tests install packages.
+ * @returns Variables to set, or with `undefined` to remove.
  */
-export function testEnvironment(shell, { installs }) {
+export function testEnvironment(
+  shell: NodeJS.ProcessEnv,
+  { installs }: { installs: boolean },
+): Record<string, string | undefined> {
   const patterns = installs ? [...inherited, ...forInstalls] : inherited;
   const kept = new RegExp(`^(${patterns.join("|")})$`, "i");
   const removed = Object.keys(shell).filter((name) => !kept.test(name));

@@ -12,15 +12,15 @@ const tmpfs = 0x01021994;
 const onDisk = "/var/tmp";
 
 /**
- * @param {string} own Where temporary files go by themselves.
- * @returns {string} The same, or where it is memory, a directory that is not.
+ * @param own Where temporary files go by themselves.
+ * @returns The same, or where it is memory, a directory that is not.
  */
-export function temporaryDirectory(own) {
+export function temporaryDirectory(own: string): string {
   return isMemory(own) && !isMemory(onDisk) ? onDisk : own;
 }
 
-/** @param {string} directory One that is not there is none. */
-function isMemory(directory) {
+/** @param directory One that is not there is none. */
+function isMemory(directory: string): boolean {
   try {
     return statfsSync(directory).type === tmpfs;
   } catch {

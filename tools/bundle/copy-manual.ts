@@ -1,6 +1,6 @@
 /**
  * Puts the manual into the suite's package, because messages name its pages and an author may have
- * no clone. Plain JavaScript, because an install by git URL runs it on Node 20.
+ * no clone.
  */
 
 import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -9,8 +9,7 @@ import { dirname, join, posix } from "node:path";
 /** The pages outside `docs` that the manual sends its readers to. */
 const otherPages = ["README.md", "SECURITY.md", "bench/results.md"];
 
-/** @param {string} repository */
-export function copyManual(repository) {
+export function copyManual(repository: string): void {
   const target = join(repository, "packages/conformance/dist");
   for (const path of ["docs", ...otherPages])
     cpSync(join(repository, path), join(target, path), { recursive: true });
@@ -26,12 +25,9 @@ export function copyManual(repository) {
 
 /**
  * Replaces each link to a file that only the repository has by that file's path.
- * @param {string} text
- * @param {string} page Its path in the repository, and in the copy.
- * @param {string} repository
- * @param {string} copy
+ * @param page Its path in the repository, and in the copy.
  */
-function withoutDeadLinks(text, page, repository, copy) {
+function withoutDeadLinks(text: string, page: string, repository: string, copy: string): string {
   return text.replaceAll(/\[([^\]]*)\]\(([^)#\s]+)[^)\s]*\)/g, (link, label, file) => {
     const path = posix.join(dirname(page), file);
     const isLeftOut = existsSync(join(repository, path)) && !existsSync(join(copy, path));
