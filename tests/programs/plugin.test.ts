@@ -2,7 +2,7 @@
 
 import { existsSync, mkdirSync, readdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { delimiter, dirname, join } from "node:path";
-import { PluginRegistry } from "@engenho/sdk/plugins";
+import { PluginRegistry } from "@engenho/sdk/internal";
 import { engenhoBin, suiteShare } from "@engenho/testbed";
 import { expect, test } from "vitest";
 import { realKubectl, serve } from "../packaging/serve.ts";

@@ -1,7 +1,7 @@
 /** Converts system errors to `BackendError`. */
 
 import { BackendError, type DamagedEntry } from "@engenho/sdk";
-import { fileError as fsError } from "@engenho/sdk/files";
+import { fileError as fsError } from "@engenho/sdk/internal";
 import type { TreeProblem } from "./commit/tree-problem.ts";
 import { errnoOf } from "./errno.ts";
 

@@ -3,7 +3,7 @@
 import { mkdir } from "node:fs/promises";
 import { isAbsolute, join } from "node:path";
 import { BackendError, createBackend, type KindDomain, type StoreBackend } from "@engenho/sdk";
-import { fileError } from "@engenho/sdk/files";
+import { fileError } from "@engenho/sdk/internal";
 import { isSwitchedOn } from "@engenho/sdk/internal";
 import { Bus } from "./bus.ts";
 import { unitInspector } from "./live-unit.ts";

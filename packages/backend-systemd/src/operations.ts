@@ -2,7 +2,7 @@
 
 import { setTimeout as sleep } from "node:timers/promises";
 import { BackendError } from "@engenho/sdk";
-import { fileError } from "@engenho/sdk/files";
+import { fileError } from "@engenho/sdk/internal";
 
 /**
  * How many resources are processed at once when a store opens. Each needs a few calls to systemd.

@@ -15,7 +15,8 @@ import {
   type StoredEntry,
   StoreFailedError,
 } from "@engenho/sdk";
-import { fileError, removeFile, replaceFile } from "@engenho/sdk/files";
+import { removeFile, replaceFile } from "@engenho/sdk/files";
+import { fileError } from "@engenho/sdk/internal";
 import { syncDirectory, tryLock } from "@engenho/sdk/internal";
 
 /** The format version, which is the first word of every file. */

@@ -2,7 +2,7 @@
 
 import { globSync, rmSync, writeFileSync } from "node:fs";
 import { extname, join } from "node:path";
-import { fileError } from "@engenho/sdk/files";
+import { fileError } from "@engenho/sdk/internal";
 import { batched } from "./batched.ts";
 import type { Manager } from "./manager.ts";
 import { refuse } from "./manifest.ts";

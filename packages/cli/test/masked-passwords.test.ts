@@ -4,7 +4,7 @@ import { randomUUID } from "node:crypto";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { inspect } from "node:util";
-import { PluginRegistry } from "@engenho/sdk/plugins";
+import { PluginRegistry } from "@engenho/sdk/internal";
 import { expect, test } from "vitest";
 import { readClusterFile } from "../src/cluster-file/read-cluster-file.ts";
 import type { Terminal } from "../src/command.ts";

@@ -3,8 +3,7 @@
 import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { shellQuote } from "@engenho/sdk/internal";
-import { PluginRegistry } from "@engenho/sdk/plugins";
+import { PluginRegistry, shellQuote } from "@engenho/sdk/internal";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { loadTargets } from "../src/cli/targets.ts";
 import { runCommand } from "./support/run-command.ts";

@@ -3,7 +3,7 @@
 import { BackendError, type BackendErrorDetails } from "@engenho/sdk";
 
 /** The `code` of a `BackendError` from this package. Codes are stable within a major version. */
-export type FaceErrorCode =
+type FaceErrorCode =
   | "missing_part"
   | "zero_reconciliation_cadence"
   | "detector_outpaces_reconciliation"

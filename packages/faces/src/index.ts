@@ -5,7 +5,6 @@ export { type ClusterDeclaration, type Topology, topologies } from "./cluster/de
 export { type FaceDeclaration, type FaceKind, faces } from "./cluster/face-kinds.ts";
 export { Face } from "./cluster/face.ts";
 export { prescribedHomelab, type Strategy } from "./cluster/strategy.ts";
-export type { FaceErrorCode } from "./face-error.ts";
 export { Federation, type FederationOptions } from "./federation/federation.ts";
 export type { FederatedWatch, FromMember } from "./federation/member.ts";
 export type { RoutingPolicy } from "./federation/routing-policy.ts";

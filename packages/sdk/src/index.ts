@@ -5,7 +5,6 @@ export {
   checkReference,
   compareReferences,
   formatReference,
-  maxReferenceFieldLength,
   referenceKey,
 } from "./reference/index.ts";
 export * from "./codec/index.ts";

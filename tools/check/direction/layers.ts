@@ -27,7 +27,7 @@ const codec = [...reference, "sdk/codec"];
 const adapters = [...codec, "sdk/adapters"];
 const backend = [...adapters, "sdk/backend"];
 const everything = [...backend, "sdk/plugin", "sdk/memory", "sdk/stub"];
-/** Subpaths of their own, which the main entry may not import. */
+/** Folders that need Node, which the main entry may not import. */
 const nodeOnly = [
   "sdk/files",
   "sdk/sealed",
@@ -123,7 +123,7 @@ export const layers: readonly Layer[] = [
   sdkLayer("object-store", [...backend, "sdk/plugin"]),
   sdkLayer("sql", [...backend, "sdk/files", "sdk/plugin"]),
   sdkLayer("plugins", [...contract, "sdk/plugin", "sdk/program"]),
-  sdkLayer("internal", [...backend, "sdk/files", "sdk/plugin", "sdk/plugins"]),
+  sdkLayer("internal", [...backend, "sdk/files", "sdk/plugin", "sdk/plugins", "sdk/program"]),
   sdkLayer("memory", [...backend, "sdk/plugin"]),
   sdkLayer("stub", backend),
   sdkLayer("files", contract),

@@ -2,7 +2,7 @@
 
 import { isDeepStrictEqual } from "node:util";
 import type { StoreLocation } from "@engenho/sdk";
-import type { ResolvedAddress } from "@engenho/sdk/plugins";
+import type { ResolvedAddress } from "@engenho/sdk/internal";
 import type { Setting } from "./setting.ts";
 
 interface Use extends ResolvedAddress {

@@ -5,7 +5,7 @@
 import { lstatSync } from "node:fs";
 import { dirname } from "node:path";
 import { BackendError } from "@engenho/sdk";
-import { fileError } from "@engenho/sdk/files";
+import { fileError } from "@engenho/sdk/internal";
 import { syncDirectory, writeOutputFile } from "@engenho/sdk/internal";
 
 /**

@@ -4,7 +4,8 @@ import { mkdtemp, readFile, rm, stat, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { BackendError } from "@engenho/sdk";
-import { fileError, replaceFile } from "@engenho/sdk/files";
+import { replaceFile } from "@engenho/sdk/files";
+import { fileError } from "@engenho/sdk/internal";
 import { shellWord } from "../terminal/shell-word.ts";
 
 /**

@@ -5,7 +5,7 @@
 
 import { mix } from "@engenho/faces";
 import { BackendError, type StoreBackend, type StoreLocation } from "@engenho/sdk";
-import type { PluginRegistry } from "@engenho/sdk/plugins";
+import type { PluginRegistry } from "@engenho/sdk/internal";
 import { defaultNamespace, openLocation, type OpenMode, type OpenOptions } from "./open-options.ts";
 
 export async function otherKindsOf(

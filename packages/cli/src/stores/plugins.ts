@@ -1,7 +1,7 @@
 /** The plugins that this command can use. */
 
 import { plugin as memoryPlugin } from "@engenho/sdk";
-import { PluginRegistry } from "@engenho/sdk/plugins";
+import { PluginRegistry } from "@engenho/sdk/internal";
 import type { Option } from "../command.ts";
 
 /** Where plugins come from, besides the built-in and the installed ones. */

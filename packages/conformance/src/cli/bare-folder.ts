@@ -2,8 +2,7 @@
 
 import { existsSync } from "node:fs";
 import { isAbsolute, join } from "node:path";
-import { installedCommand, shellQuote, UsageError } from "@engenho/sdk/internal";
-import { hasScheme } from "@engenho/sdk/plugins";
+import { hasScheme, installedCommand, shellQuote, UsageError } from "@engenho/sdk/internal";
 import { isShipped } from "../report/run-size.ts";
 import type { SubjectReport } from "../verdict/report.ts";
 

@@ -3,16 +3,7 @@
 export { type Clock, systemClock } from "./async/clock.ts";
 export { nextTurn } from "./async/next-turn.ts";
 export { type BatchedWrite, batchWrites } from "./batch-writes.ts";
-export {
-  checkBytes,
-  checkFormat,
-  checkListOptions,
-  checkLogOptions,
-  checkReadOptions,
-  checkText,
-  checkWatchOptions,
-  checkWriteOptions,
-} from "./check-arguments.ts";
+export { checkLogOptions, checkWatchOptions } from "./check-arguments.ts";
 export { createBackend, type BackendOptions } from "./create-backend.ts";
 export { Domain } from "./domain.ts";
 export * from "./driver.ts";

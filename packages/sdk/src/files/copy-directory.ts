@@ -33,7 +33,7 @@ const settleMs = 20_000;
  *
  * @param to A directory outside `from` that is empty or does not exist.
  * @throws BackendError `conflict` for any other `to`, `timeout` if the directory keeps changing for
- * 20 seconds, and the codes of {@link fileError}.
+ * 20 seconds, and a code such as `no_space` or `permission_denied` for an error of the filesystem.
  * @example
  * copy: async (from, to) => copyDirectory(directoryOf(from), directoryOf(to)),
  */

@@ -35,7 +35,7 @@ export const backendChannels: Readonly<Record<TracedVerb, TracingChannel<VerbCon
   });
 
 /** A Channel whose messages have a type. */
-export interface WatchChannel<Message> extends Pick<Channel, "name" | "hasSubscribers"> {
+interface WatchChannel<Message> extends Pick<Channel, "name" | "hasSubscribers"> {
   /** Delivers a message to every subscriber synchronously. */
   publish(message: Message): void;
   /** Adds a subscriber. */
@@ -46,10 +46,8 @@ export interface WatchChannel<Message> extends Pick<Channel, "name" | "hasSubscr
 
 /**
  * Channels for open watches. `engenho.watch.event` is published for each event that the consumer
- * reads, and `engenho.watch.end` once at the end.
- *
- * A watch is traced only if these channels had a subscriber when it was opened. If the underlying
- * store fails or is closed directly, the end is published only when the consumer next reads.
+ * reads, and `engenho.watch.end` once at the end. A watch is traced only if these channels had a
+ * subscriber when it was opened.
  */
 export const watchChannels: {
   /** Published for each event that a consumer reads. */
@@ -96,7 +94,7 @@ export function followVerbs(listeners: VerbListeners): () => void {
   };
 }
 
-/** Listeners for watches. See {@link watchChannels}. */
+/** Listeners for watches. See {@link followWatches}. */
 export interface WatchListeners {
   /** Called for each event that a consumer reads. */
   readonly event?: (message: WatchEventMessage) => void;
@@ -104,7 +102,10 @@ export interface WatchListeners {
   readonly end?: (message: WatchEndMessage) => void;
 }
 
-/** Listens to the watches that are opened from now on, until the returned function is called. */
+/**
+ * Listens to the watches that are opened from now on, until the returned function is called. If the
+ * underlying store fails or is closed directly, `end` is called only when the consumer next reads.
+ */
 export function followWatches({ event, end }: WatchListeners): () => void {
   const stops = [listenTo(watchChannels.event, event), listenTo(watchChannels.end, end)];
   return () => {

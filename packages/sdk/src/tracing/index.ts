@@ -5,8 +5,6 @@ export {
   followVerbs,
   followWatches,
   type VerbListeners,
-  type WatchChannel,
-  watchChannels,
   type WatchListeners,
 } from "./channels.ts";
 export { traceBackend } from "./trace-backend.ts";

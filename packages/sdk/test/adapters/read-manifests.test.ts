@@ -1,7 +1,8 @@
 /** A file with several manifests is split as kubectl splits it, or rejected as a whole. */
 
 import { describe, expect, test } from "vitest";
-import { createInMemoryBackend, maxReferenceFieldLength, readManifests } from "../../src/index.ts";
+import { createInMemoryBackend, readManifests } from "../../src/index.ts";
+import { maxReferenceFieldLength } from "../../src/reference/index.ts";
 import { encode } from "./arbitrary-values.ts";
 import { failure } from "./failure.ts";
 

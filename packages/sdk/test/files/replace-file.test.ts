@@ -16,7 +16,8 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
-import { fileError, removeFile, replaceFile } from "@engenho/sdk/files";
+import { removeFile, replaceFile } from "@engenho/sdk/files";
+import { fileError } from "@engenho/sdk/internal";
 import { describe, expect, test } from "vitest";
 import { makeDirectory } from "../sealed/support.ts";
 

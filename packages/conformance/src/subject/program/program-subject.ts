@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { BackendError, type StoreBackend } from "@engenho/sdk";
 import { copyDirectory } from "@engenho/sdk/files";
-import { type RunningProgram, startProgram } from "@engenho/sdk/program";
+import { type RunningProgram, startProgram } from "@engenho/sdk/internal";
 import { protectAddress, protectEnvironment } from "@engenho/sdk/internal";
 import { CannotRunError } from "../cannot-run-error.ts";
 import type { StoreContext, Subject } from "../subject.ts";
