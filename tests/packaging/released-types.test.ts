@@ -67,10 +67,13 @@ function makeComparable(folder: string): void {
 
 /**
  * Removes private members and unique symbols, which make otherwise equal declarations incompatible.
+ * A requirement's `check` becomes a method, so that its context may gain members: only the runner
+ * builds one.
  */
 function comparable(declarations: string): string {
   return declarations
     .replace(/^\s*#private;$/gm, "")
     .replace(/^\s*private .*;$/gm, "")
+    .replace(/readonly check: (\(context: \w+\)) =>/, "check$1:")
     .replace(/declare const (\w+): unique symbol;/g, 'declare const $1: "$1";');
 }

@@ -76,7 +76,7 @@ export interface Requirement {
    */
   readonly warnsAlone?: true;
   /** Tests the backend. Throws, preferably an AssertionError, if it violates the requirement. */
-  check(this: void, context: Context): Promise<void>;
+  readonly check: (context: Context) => Promise<void>;
 }
 
 /** Whether a smoke run includes the requirement. */
