@@ -15,6 +15,7 @@ import * as testbed from "@engenho/testbed";
 import { afterAll, beforeAll, describe, expect, inject, onTestFinished, test } from "vitest";
 import { runCommand } from "../run-command.ts";
 import { type Certificate, issue, joined } from "./certificates.ts";
+import { fetchNode } from "./fetch-node.ts";
 import { linkPackages } from "./link-packages.ts";
 
 /** What the server presents, and what the client is given. */
@@ -122,6 +123,8 @@ const deno = await testbed.serverForTests(testbed.deno);
 
 const runtimes = [
   ["Node", process.execPath],
+  // Its own check of a certificate refuses every IPv6 address.
+  ["Node 26.4", fetchNode(`node-linux-${process.arch}@26.4.0`)],
   ...(bun ? [["Bun", bun.path] as const] : []),
   ...(deno ? [["Deno", deno.path] as const] : []),
 ] as const;

@@ -2,7 +2,7 @@
 
 import { Buffer } from "node:buffer";
 import { getBuiltinModule } from "node:process";
-import type { ConnectionOptions } from "node:tls";
+import type { ConnectionOptions, PeerCertificate } from "node:tls";
 import { otherRuntime } from "../plugins/runtime.ts";
 
 const blockStart = "-----BEGIN CERTIFICATE-----";
@@ -37,7 +37,7 @@ export function clientTlsOptions(host: string, options: ConnectionOptions): Conn
   const name = (options.servername || host).replace(/^\[(.*)\]$/, "$1");
   if (isIP(name) === 0) return { ...common, servername: name };
   return {
-    checkServerIdentity: (_, certificate) => tls.checkServerIdentity(name, certificate),
+    checkServerIdentity: (_, certificate) => checkAddress(name, certificate),
     ...common,
     servername: otherRuntime?.allowsEmptyServerName === false ? undefined : "",
   };
@@ -48,6 +48,16 @@ function certificatesIn(pem: string | Uint8Array): string[] {
   const text = Buffer.from(pem).toString();
   const certificates = blocksIn(text);
   return certificates.length > 0 ? certificates : [text];
+}
+
+/** In Node 26.4 and its neighbours, `tls.checkServerIdentity` takes an IPv6 address for a name. */
+function checkAddress(address: string, { raw }: PeerCertificate): Error | undefined {
+  const { X509Certificate } = getBuiltinModule("node:crypto");
+  const certificate = new X509Certificate(raw);
+  if (certificate.checkIP(address) !== undefined) return undefined;
+  const names = certificate.subjectAltName ?? "none";
+  const error = new Error(`${address} is not among the certificate's altnames: ${names}`);
+  return Object.assign(error, { code: "ERR_TLS_CERT_ALTNAME_INVALID" });
 }
 
 /** Returns the certificates in PEM text, without whatever stands between them. */
