@@ -44,7 +44,8 @@ export function packageJson(name: string, start: Start, kit: KitSource): object 
 /** For type checking. `erasableSyntaxOnly` keeps the sources runnable by Node without a build. */
 export const tsconfig: object = {
   compilerOptions: {
-    target: "es2026",
+    // esbuild, which tsx and many bundlers use, does not know the target es2026.
+    target: "esnext",
     lib: ["es2026", "esnext.disposable"],
     types: ["node"],
     module: "nodenext",
