@@ -20,7 +20,8 @@ export async function bundleJudge(project: string): Promise<string> {
             : undefined,
       },
     ],
-    // Some mutants name their own module for a child process to load.
+    // Some mutants name their own module, whose default export a child process loads.
+    treeshake: false,
     output: { dir, preserveModules: true },
   });
   return join(dir, "judge.js");
