@@ -1,7 +1,7 @@
 /** Publishes what the registry lacks, or with `--dry-run` shows what the next release would be. */
 
 import { spawnSync } from "node:child_process";
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempDisposableSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
@@ -13,13 +13,9 @@ const repository = join(import.meta.dirname, "../..");
 const { values } = parseArgs({ options: { "dry-run": { type: "boolean", default: false } } });
 
 if (values["dry-run"]) {
-  const copy = mkdtempSync(join(tmpdir(), "engenho-release-"));
-  try {
-    const publications = await rehearseRelease(repository, copy);
-    for (const line of publicationTable(publications)) console.log(line);
-  } finally {
-    rmSync(copy, { recursive: true, force: true });
-  }
+  using copy = mkdtempDisposableSync(join(tmpdir(), "engenho-release-"));
+  const publications = await rehearseRelease(repository, copy.path);
+  for (const line of publicationTable(publications)) console.log(line);
   for (const reason of await releaseBlockers(repository))
     console.log(`before publishing: ${reason}`);
 } else {

@@ -1,7 +1,7 @@
 /** Runs the Rust programs, with cargo's own output shown. */
 
 import { spawnSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempDisposableSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
@@ -24,15 +24,11 @@ function runCargo(program: string, passedArguments: readonly string[]): void {
 
 /** Sends JSON to a Rust program, and parses its JSON output. */
 export function askCargo(program: string, question: unknown): unknown {
-  const directory = mkdtempSync(join(tmpdir(), "engenho-rust-"));
-  try {
-    const [input, output] = [join(directory, "in.json"), join(directory, "out.json")];
-    writeFileSync(input, JSON.stringify(question));
-    runCargo(program, [input, output]);
-    return JSON.parse(readFileSync(output, "utf8"));
-  } finally {
-    rmSync(directory, { recursive: true });
-  }
+  using directory = mkdtempDisposableSync(join(tmpdir(), "engenho-rust-"));
+  const [input, output] = [join(directory.path, "in.json"), join(directory.path, "out.json")];
+  writeFileSync(input, JSON.stringify(question));
+  runCargo(program, [input, output]);
+  return JSON.parse(readFileSync(output, "utf8"));
 }
 
 /** The exact version of a library that a program is built with. */
