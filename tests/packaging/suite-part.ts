@@ -19,7 +19,7 @@ export function partWith(...more: readonly string[]): readonly string[] {
 }
 
 /** For the `conformance` command: only small stores, and in the soak at most the default size. */
-export const quickMode: readonly string[] = isSoak ? ["--no-full", seed] : ["--lives=1"];
+export const quickMode: readonly string[] = isSoak ? ["--no-full", seed] : ["--scenario-seconds=1"];
 
 /** For vitest. It includes the requirement that the manual adds. */
 export const vitestPart: readonly string[] = isSoak ? [] : ["--testNamePattern", `${part}|MINE-`];

@@ -30,6 +30,6 @@ test("engenho works on a directory", async () => {
 const part = process.platform === "linux" ? ["--filter", "DUR-001"] : [];
 
 test("a directory passes the suite, with its kill tests", async () => {
-  const { code, output } = await node(conformanceBin, "./", "--lives=1", ...part);
+  const { code, output } = await node(conformanceBin, "./", "--scenario-seconds=1", ...part);
   expect(code, output).toBe(0);
 });
