@@ -56,7 +56,9 @@ test.for(["start", "test", "prepare"])("on an old Node, %s says so in one line",
 });
 
 test("npm start installs less than 100 MB", async () => {
-  expect(await shell("npm start -- --scenario-seconds=1 --filter '/CORE-00[1-3]/'")).toContain("Conformant");
+  expect(await shell("npm start -- --scenario-seconds=1 --filter '/CORE-00[1-3]/'")).toContain(
+    "Conformant",
+  );
   expect(await installedMegabytes()).toBeLessThan(100);
 });
 
