@@ -40,7 +40,7 @@ test("every import path and every text has a page", async () => {
     if (manifest.private === true) continue; // Not for users.
     const { name, exports } = manifest;
     const subpaths = Object.keys(exports).filter(
-      (subpath) => !["./package.json", "./internal"].includes(subpath),
+      (subpath) => subpath !== "./package.json" && !subpath.startsWith("./internal"),
     );
     expect(subpaths).not.toEqual([]);
     for (const subpath of subpaths) {

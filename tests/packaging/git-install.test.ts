@@ -11,7 +11,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { copyRepository } from "../../tools/workspace/copy-repository.ts";
 import { runCommand } from "../run-command.ts";
 import { codeBlocks } from "../../tools/workspace/code-blocks.ts";
-import { fetchOldNode } from "./fetch-node.ts";
+import { fetchNode, fetchOldNode } from "./fetch-node.ts";
 import { newcomersEnvironment } from "./newcomers-environment.ts";
 import { fetchNpm } from "./newest-npm.ts";
 import { mapBackend } from "./map-backend.ts";
@@ -131,11 +131,24 @@ test("the libraries are subpaths with types, and the documented paths make @enge
   await shell("npx engenho doctor mine: --backend mine=./my-backend.ts");
 });
 
-test.each(["engenho", "conformance"])("on an old Node, %s says so in one line", async (command) => {
-  const args = [`node_modules/.bin/${command}`, "--help"];
-  const { code, output } = await runCommand(fetchOldNode(), args, project, environment);
+test.each([
+  "node_modules/.bin/engenho",
+  "node_modules/.bin/conformance",
+  "node_modules/engenho-backends/dist/node_modules/@engenho/backend-fs/dist/cli/bin.js",
+])("on a Node that cannot parse the packages, %s refuses in one line", async (program) => {
+  const node = fetchNode(`node-linux-${process.arch}@20.20.0`);
+  const { code, output } = await runCommand(node, [program, "--help"], project, environment);
   expect(code).not.toBe(0);
-  expect(output).toMatch(/^.*\b26 or (later|newer).*\n$/);
+  expect(output).toMatch(/^.*Node 26 or later is required.*\n$/);
+});
+
+test("on an old Node, a library refuses before it creates anything", async () => {
+  const program = `import { createFsBackend } from "engenho-backends/backend-fs";
+    await createFsBackend({ root: "too-old" });`;
+  const args = ["--input-type=module", "--eval", program];
+  const { output } = await runCommand(fetchOldNode(), args, project, environment);
+  expect(output).toContain("Node 26 or later is required");
+  expect(existsSync(join(project, "too-old"))).toBe(false);
 });
 
 describe.skipIf(!redisServer || !realKubectl)("with the Redis example installed", () => {

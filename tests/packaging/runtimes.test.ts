@@ -218,7 +218,7 @@ describe.for(runtimes)("$name", ({ name, program, run, start, plugin, peer, diff
 
     test("runSuite refuses an older version", async () => {
       const { code, output } = await shell(`${run} older-version.ts`);
-      expect(output).toMatch(new RegExp(`this is ${name} 1.0.0; \\S+ or newer is needed`));
+      expect(output).toMatch(new RegExp(`${name} \\S+ or later is required, but this is v1.0.0`));
       expect(code).toBe(1);
     });
 

@@ -26,7 +26,7 @@ function ofPackage({ directory, manifest }: PublishedPackage): readonly EntryPoi
   const { name: packageName, exports } = manifest;
   return Object.entries(exports).flatMap(([subpath, target]) => {
     if (typeof target === "string") return []; // package.json itself
-    if (subpath === "./internal") return [];
+    if (subpath.startsWith("./internal")) return [];
     const specifier = posix.join(packageName, subpath);
     const source = target["@engenho/source"];
     if (source === undefined) throw new Error(`${specifier} names no source`);

@@ -4,7 +4,7 @@
  * rest.
  */
 
-import { whyTooOld } from "./runtime.ts";
+import { whyTooOld } from "@engenho/sdk/internal/runtime-version";
 
 const refusal = whyTooOld();
 if (refusal === undefined) {

@@ -49,7 +49,7 @@ function recordManifest(
   for (const [subpath, target] of Object.entries(manifest.publishConfig?.exports ?? {})) {
     const declarations = typeof target === "string" ? undefined : target["types"];
     // `internal` is documented as unstable.
-    if (declarations === undefined || subpath === "./internal") continue;
+    if (declarations === undefined || subpath.startsWith("./internal")) continue;
     exports[subpath] = { types: declarations.replace("dist/", "") };
     entryPoints.push({
       specifier: name + subpath.slice(1),

@@ -1,20 +1,15 @@
 #!/usr/bin/env node
-/** The `engenho-fs` command. */
+/**
+ * The `engenho-fs` command. It checks the runtime's version first, because older ones cannot load
+ * the rest.
+ */
 
-import { styleText } from "node:util";
-import { main } from "./main.ts";
+import { whyTooOld } from "@engenho/sdk/internal/runtime-version";
 
-// A closed pipe (`| head`) is not an error. Any other failure to write the output is.
-process.stdout.on("error", (error: NodeJS.ErrnoException) => {
-  if (error.code === "EPIPE") return;
-  process.stderr.write(`engenho-fs: cannot write output: ${error.message}\n`);
-  process.exit(2);
-});
-process.stderr.on("error", () => undefined); // the exit status still reports the result
-
-process.exitCode = await main(process.argv.slice(2), {
-  print: (line) => void process.stdout.write(`${line}\n`),
-  printError: (line) => void process.stderr.write(`${line}\n`),
-  // styleText checks whether the stream is a terminal, and honours NO_COLOR and FORCE_COLOR.
-  paint: (style, text) => styleText(style, text, { stream: process.stdout }),
-});
+const refusal = whyTooOld();
+if (refusal === undefined) {
+  await import("./start.ts");
+} else {
+  process.stderr.write(`engenho-fs: ${refusal}\n`);
+  process.exitCode = 2;
+}

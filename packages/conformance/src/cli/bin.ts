@@ -4,7 +4,7 @@
  * the rest.
  */
 
-import { whyTooOld } from "../runtime/too-old.ts";
+import { whyTooOld } from "@engenho/sdk/internal/runtime-version";
 
 const refusal = whyTooOld();
 if (refusal === undefined) {

@@ -1,5 +1,8 @@
 /** The error class that every backend throws. */
 
+// Every entry point loads this module.
+// oxlint-disable-next-line import/no-unassigned-import
+import "./refuse-old-runtime.ts";
 import type { Verb } from "./capabilities.ts";
 import { inheritsFrom, isError } from "./is-error.ts";
 import type { ResourceRef } from "./resource.ts";

@@ -7,7 +7,7 @@ import {
   type TcpEndpoint,
 } from "@engenho/sdk";
 import { otherRuntime, runtimeAdvice } from "@engenho/sdk/internal";
-import { whyTooOld } from "../../runtime/too-old.ts";
+import { whyTooOld } from "@engenho/sdk/internal/runtime-version";
 import { refuseObstacle } from "../obstacles/find-obstacle.ts";
 import { refusesConnections } from "../server-monitor.ts";
 import { whyUntestable } from "./untestable.ts";

@@ -1,4 +1,7 @@
-/** The runtime of this process. It imports nothing, because an old one cannot load the rest. */
+/**
+ * The runtime of this process. It has an entry point of its own and imports nothing, because an old
+ * runtime cannot load the rest.
+ */
 
 /** Each claims a version of Node, so only its own counts. */
 const oldestVersions = { Bun: "1.5", Deno: "2.9.6" };
@@ -11,12 +14,13 @@ export const runtime: string = `${name} ${versionOf(name)}`;
 
 /** Says what to do, if this version is too old. */
 export function whyTooOld(): string | undefined {
-  if (rankOf(versionOf(name)) >= rankOf(oldest)) return undefined;
+  // A browser has no version.
+  if (versionOf(name) === "" || rankOf(versionOf(name)) >= rankOf(oldest)) return undefined;
   return `${name} ${oldest} or later is required, but this is v${versionOf(name)}: upgrade ${name}`;
 }
 
 function versionOf(runtimeName: string): string {
-  return process.versions[runtimeName.toLowerCase()] ?? "";
+  return globalThis.process?.versions[runtimeName.toLowerCase()] ?? "";
 }
 
 function rankOf(version: string): number {
