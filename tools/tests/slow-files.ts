@@ -64,6 +64,7 @@ const namesByFolder: Readonly<Record<string, readonly string[]>> = {
     "front-ends",
     "handle-limit",
     "hashed-keys",
+    "held-stores",
     "in-memory",
     "init",
     "init-starts",

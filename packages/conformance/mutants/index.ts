@@ -5,6 +5,7 @@
 import { batchMutants } from "./concurrency/batches.ts";
 import { concurrencyMutants } from "./concurrency/races.ts";
 import { capabilityMutants } from "./core/capabilities.ts";
+import { heldStoreMutants } from "./core/held-stores.ts";
 import { driverMutants } from "./core/drivers.ts";
 import { errorMutants } from "./core/errors.ts";
 import { jobMutants } from "./core/jobs.ts";
@@ -55,6 +56,7 @@ export const mutants: readonly Mutant[] = [
   ...lifecycleMutants,
   ...capabilityMutants,
   ...sharingMutants,
+  ...heldStoreMutants,
   ...referenceMutants,
   ...writeMutants,
   ...preconditionMutants,

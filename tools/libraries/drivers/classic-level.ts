@@ -7,15 +7,26 @@ import { entryOf, keyOf, valueOf } from "./layout.ts";
 
 type Database = ClassicLevel<string, Buffer>;
 
+/** LevelDB would refuse a second open in this process too, but would drop the first one's lock. */
+const openHere = new Set<string>();
+
 async function openDatabase(directory: string): Promise<Database> {
+  if (openHere.has(directory)) throw locked();
+  openHere.add(directory);
   const db: Database = new ClassicLevel(directory, { valueEncoding: "buffer" });
   try {
     await db.open();
+    db.once("closed", () => openHere.delete(directory));
     return db;
   } catch (cause) {
+    openHere.delete(directory);
     if ((cause as { cause?: { code?: string } }).cause?.code !== "LEVEL_LOCKED") throw cause;
-    throw new BackendError("locked", "another handle has the store open", { verb: "open", cause });
+    throw locked(cause);
   }
+}
+
+function locked(cause?: unknown): BackendError {
+  return new BackendError("locked", "another handle has the store open", { verb: "open", cause });
 }
 
 /** LevelDB goes on appending behind a torn record, and its next open drops all that follows it. */

@@ -1,10 +1,9 @@
 /** A store in one real file: a log that is compacted in every phase of a handle's life. */
 
 import fs from "node:fs";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import type { Subject } from "@engenho/conformance";
 import {
-  BackendError,
   createBackend,
   type Driver,
   referenceKey,
@@ -14,11 +13,13 @@ import {
   wrapBackend,
 } from "@engenho/sdk";
 import type { Reached } from "../mutant.ts";
+import { type LockBug, lockLog } from "./log-lock.ts";
 
 type Occasion = "open" | "recovery" | "write" | "idle" | "close";
 
 export type LogBug =
   | "none"
+  | LockBug
   | `rewrites-in-place-on-${Occasion}`
   | "removes-before-rename"
   | "appends-to-torn-line"
@@ -35,9 +36,6 @@ interface Line {
   readonly ref: ResourceRef;
   readonly stored?: { readonly revision: Revision; readonly base64: string };
 }
-
-/** Stands in for a lock. The suite opens a store in only one process at a time. */
-const openDirectories = new Set<string>();
 
 const openAny: Subject["open"] = ({ directory }) =>
   openLog(directory, fs.readdirSync(directory)[0] as LogBug);
@@ -61,11 +59,23 @@ export function logFile(bug: LogBug): (reached: Reached) => Subject {
 }
 
 export async function openLog(directory: string, bug: LogBug): Promise<StoreBackend> {
-  if (openDirectories.has(directory))
-    throw new BackendError("locked", "the store is already open", { verb: "open" });
   fs.mkdirSync(join(directory, bug), { recursive: true });
   const path = join(directory, bug, "data.log");
-  const openMark = join(directory, bug, "open");
+  const unlock = await lockLog(path, bug);
+  try {
+    return await openLocked(path, bug, unlock);
+  } catch (error) {
+    await unlock();
+    throw error;
+  }
+}
+
+async function openLocked(
+  path: string,
+  bug: LogBug,
+  unlock: () => Promise<void>,
+): Promise<StoreBackend> {
+  const openMark = join(dirname(path), "open");
   const live = new Map<string, Line>();
   let appended = 0;
   let appendError: unknown;
@@ -110,7 +120,6 @@ export async function openLog(directory: string, bug: LogBug): Promise<StoreBack
   for (const line of readLines(path, bug)) remember(line);
   compact(fs.existsSync(openMark) ? "recovery" : "open");
   fs.writeFileSync(openMark, "");
-  openDirectories.add(directory);
   const driver: Driver = {
     load: async () => ({
       entries: [...live.values()].flatMap(({ ref, stored }) => {
@@ -123,10 +132,13 @@ export async function openLog(directory: string, bug: LogBug): Promise<StoreBack
       append({ ref, stored: { revision, base64: Buffer.from(envelope).toString("base64") } }),
     remove: (ref) => append({ ref }),
     async close() {
-      openDirectories.delete(directory);
       clearTimeout(idleTimer);
-      compact("close");
-      fs.rmSync(openMark, { force: true });
+      try {
+        compact("close");
+        fs.rmSync(openMark, { force: true });
+      } finally {
+        await unlock();
+      }
     },
   };
   const backend = await createBackend(driver, {

@@ -18,7 +18,7 @@ export const knownBugs: Readonly<Record<string, readonly string[]>> = {
   "CORE-014": ["declares any kind but accepts only two","declares a list of kinds but accepts any","declares a * kind but accepts only the listed kinds"],
   "CORE-015": ["accepts preconditions that it does not declare","accepts preconditions for a kind that declares none","ignores a delete's ifRevision, which it does not declare, instead of rejecting it"],
   "CORE-016": ["has no durability and returns truncated manifests after a reopen"],
-  "CORE-017": ["declares an exclusive store but allows a second handle","leaves its connection open when another handle has the lock","keeps its lock when it closes"],
+  "CORE-017": ["declares an exclusive store but allows a second handle","keeps its lock in the memory of one process","loses its lock when its own process is refused a second handle","takes over a lock that looks old, although its holder goes on writing","throws its engine's error if another process has the lock","discards its log in an open that another process's lock then refuses","leaves its connection open when another handle has the lock","keeps its lock when it closes"],
   "CORE-018": ["declares a shared store but each handle sees only its own writes"],
   "CORE-019": ["drops the comments of YAML"],
   "CORE-020": ["declares external writes but its watches show only its own"],

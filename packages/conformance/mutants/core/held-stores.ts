@@ -1,0 +1,42 @@
+/** Locks that fail only when a second process meets them. */
+
+import type { Mutant } from "../mutant.ts";
+import { logFile } from "../subjects/log-file.ts";
+
+export const heldStoreMutants: readonly Mutant[] = [
+  {
+    id: "lock-in-one-process",
+    title: "keeps its lock in the memory of one process",
+    breaks: ["CORE-017"],
+    says: /^a second process opened the exclusive store .* after creating it: take a lock that other processes see/,
+    make: logFile("locks-one-process"),
+  },
+  {
+    id: "lock-lost-to-own-open",
+    title: "loses its lock when its own process is refused a second handle",
+    breaks: ["CORE-017"],
+    says: /^a second process opened .* after a refused open of its own .* a POSIX lock is lost/,
+    make: logFile("loses-lock-to-own-open"),
+  },
+  {
+    id: "lock-taken-over-when-old",
+    title: "takes over a lock that looks old, although its holder goes on writing",
+    breaks: ["CORE-017"],
+    says: /^a second process took over a lock that looked old, and its holder still wrote/,
+    make: logFile("takes-over-old-lock"),
+  },
+  {
+    id: "lock-of-other-process-not-mapped",
+    title: "throws its engine's error if another process has the lock",
+    breaks: ["CORE-017"],
+    says: /must fail with `locked`, but failed with .*EADDRINUSE/,
+    make: logFile("throws-raw-lock-error"),
+  },
+  {
+    id: "refused-open-recovers",
+    title: "discards its log in an open that another process's lock then refuses",
+    breaks: ["CORE-017"],
+    says: /^an open beside the process that held the store has changed it/,
+    make: logFile("recovers-before-lock"),
+  },
+];

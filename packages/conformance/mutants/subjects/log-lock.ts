@@ -1,0 +1,57 @@
+/**
+ * The lock of the store in a log file. It is a socket in Linux's abstract namespace, which ends
+ * with its process and adds no file to the store.
+ */
+
+import { hash } from "node:crypto";
+import { once } from "node:events";
+import fs from "node:fs";
+import { createServer, type Server } from "node:net";
+import { setImmediate as nextTurn } from "node:timers/promises";
+import { BackendError } from "@engenho/sdk";
+
+export type LockBug =
+  | "locks-one-process"
+  | "loses-lock-to-own-open"
+  | "takes-over-old-lock"
+  | "throws-raw-lock-error"
+  | "recovers-before-lock";
+
+/** By the path of their logs. */
+const held = new Map<string, Server>();
+
+const expiryMs = 600_000;
+
+/**
+ * Returns the function that releases the lock.
+ * @param bug Any but a {@link LockBug} is ignored.
+ */
+export async function lockLog(path: string, bug: string): Promise<() => Promise<void>> {
+  const holder = held.get(path);
+  if (holder !== undefined) {
+    // As with a POSIX lock, when the refused open closes its descriptor.
+    if (bug === "loses-lock-to-own-open") await nextTurn().then(() => holder.close());
+    throw locked();
+  }
+  const log = fs.statSync(path, { throwIfNoEntry: false });
+  const server = createServer();
+  held.set(path, server);
+  const skipsLock =
+    bug === "locks-one-process" ||
+    (bug === "takes-over-old-lock" && log !== undefined && Date.now() - log.mtimeMs > expiryMs);
+  try {
+    if (!skipsLock) await once(server.listen(`\0engenho-${hash("sha256", path)}`), "listening");
+  } catch (error) {
+    held.delete(path);
+    if (bug === "recovers-before-lock") fs.writeFileSync(path, "");
+    throw bug === "throws-raw-lock-error" ? error : locked();
+  }
+  return async () => {
+    await new Promise((resolve) => server.close(resolve));
+    held.delete(path);
+  };
+}
+
+function locked(): BackendError {
+  return new BackendError("locked", "the store is already open", { verb: "open" });
+}
