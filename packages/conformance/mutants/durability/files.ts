@@ -2,6 +2,7 @@
 
 import type { Mutant } from "../mutant.ts";
 import { logFile } from "../subjects/log-file.ts";
+import { unfinishedFile } from "../subjects/unfinished-file.ts";
 import { lockingLate } from "../subjects/shared-file.ts";
 
 export const fileMutants: readonly Mutant[] = [
@@ -47,6 +48,13 @@ export const fileMutants: readonly Mutant[] = [
     breaks: ["DUR-026"],
     says: /data.log was removed: the store lacks/,
     make: logFile("removes-before-rename"),
+  },
+  {
+    id: "file-stays-unfinished",
+    title: "takes a store whose creation was interrupted for a new one at every open",
+    breaks: ["DUR-026"],
+    says: /killed while it created the store, .* accepted an apply, but its next open lacked that write/,
+    make: unfinishedFile,
   },
   {
     id: "file-appends-to-torn-line",

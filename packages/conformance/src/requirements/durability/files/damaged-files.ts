@@ -1,16 +1,16 @@
 /** DUR-027: what a store does when one of its files is damaged. */
 
 import { fail } from "../../../checks/assertions.ts";
-import { fixturesOf } from "../../../checks/fixtures/fixtures.ts";
 import { isQuick } from "../../../stores/check-settings.ts";
 import type { Context } from "../../../stores/context.ts";
 import { accidents, cutInHalf } from "../../../stores/files/accidents.ts";
 import { type Image, type ImageEntry, readImage } from "../../../stores/files/image.ts";
-import type { Result, Visit } from "../../../stores/files/messages.ts";
+import type { Visit } from "../../../stores/files/messages.ts";
 import type { StoreProcess } from "../../../stores/files/store-process.ts";
 import { ExcusedTimeout } from "../../../stores/skip-signal.ts";
 import { recoveryTimeoutMs, resultTimeoutMs } from "../../../stores/timing/result-timeout.ts";
 import { type FilledStore, fillStore, withoutMark } from "./filled-store.ts";
+import { lossOfWrite, visitsOf } from "./visits.ts";
 import { isInAny, prefixTest } from "./kept-bytes.ts";
 
 type File = readonly [path: string, entry: ImageEntry];
@@ -20,8 +20,6 @@ const leastKept = 1 / 4;
 
 /** More than locks and indexes take, and less than the resources of a filled store. */
 const leastDataBytes = 64 * 1_024;
-
-const addedName = "added";
 
 interface Outcome {
   /** Whether the store opened and listed its resources without an error. */
@@ -70,12 +68,11 @@ class Trials {
   #visitMs = 0;
 
   constructor(filled: FilledStore, child: StoreProcess) {
-    const fixtures = fixturesOf(filled.store.backend);
-    const { format, body } = fixtures.manifest({ name: addedName });
+    const { reading, writing } = visitsOf(filled.store.backend);
     this.#filled = filled;
     this.#child = child;
-    this.#reading = { type: "visit", kind: fixtures.kind, format: fixtures.format };
-    this.#writing = { ...this.#reading, write: { verb: "apply", format, body } };
+    this.#reading = reading;
+    this.#writing = writing;
   }
 
   async run(file: File, what: string): Promise<Outcome> {
@@ -131,12 +128,6 @@ class Trials {
     }
     return { isAccepted, lostWrite };
   }
-}
-
-function lossOfWrite({ names, error, hasDied }: Result): string | undefined {
-  // A process that was killed may only have been slow.
-  if (hasDied === true || names?.includes(addedName) === true) return undefined;
-  return names === undefined ? `its next open failed: ${error}` : "its next open lacked that write";
 }
 
 /**

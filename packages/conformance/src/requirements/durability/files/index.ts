@@ -21,7 +21,7 @@ export const fileRequirements: readonly Requirement[] = inSection("corruption", 
   durabilityMust({
     id: "DUR-026",
     title:
-      "A store keeps every acknowledged write, and takes new ones, if its process is killed at any change of its files: while it opens, writes, is idle or closes.",
+      "A store keeps every acknowledged write, and takes new ones, if its process is killed at any change of its files: while it opens, writes, is idle or closes. After a kill during its creation, it may refuse to open, but keeps the writes that it accepts.",
     why: "Libraries compact and save their files at times of their own, and a kill in the middle of that can lose the whole store.",
     fix: "Never empty, rewrite or remove the only copy of the data. Write a new file and rename it over the old one, as `replaceFile` from `@engenho/sdk/files` does. When the store opens, remove the lock files and temporary files of a dead process.",
     cost: "slow",

@@ -9,6 +9,7 @@ import { ExcusedTimeout } from "../../../stores/skip-signal.ts";
 import { recoveryTimeoutMs } from "../../../stores/timing/result-timeout.ts";
 import { callOf, type OwnWrite } from "../killed.ts";
 import { afterWrite, nameOf, type State } from "../store-state.ts";
+import { halfCreatedStoresKeepWrites } from "./creation-kills.ts";
 import {
   type FilledStore,
   fillStore,
@@ -25,9 +26,11 @@ export async function killsLoseNothing(context: Context): Promise<void> {
   const writes = writesOf(context, isShort ? 4 : filled.state.size + 8);
   const idleMs = isShort ? 200 : Math.min(context.full ? 6_000 : 2_000, recoveryTimeoutMs() / 3);
   const crashed = await checkLifecycle(context, filled, { writes, idleMs, opening: "opened" });
-  if (isShort || crashed === undefined) return;
+  if (isShort) return;
   const opening = "recovered from an earlier kill";
-  await checkLifecycle(context, crashed, { writes: [], idleMs: 0, opening });
+  if (crashed !== undefined)
+    await checkLifecycle(context, crashed, { writes: [], idleMs: 0, opening });
+  await halfCreatedStoresKeepWrites(context, filled.store);
 }
 
 function writesOf(context: Context, count: number): readonly OwnWrite[] {
