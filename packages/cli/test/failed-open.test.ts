@@ -23,6 +23,8 @@ test("the command names the address without its password, and exits", async () =
   await writeFile(join(cwd, "leaky.mjs"), leakingPlugin);
   const store = ["--store", "leaky://app:hunter2@host/shop", "--backend", "leaky=./leaky.mjs"];
   const { status, output } = await runCommand(["get", "configmaps", ...store], { cwd });
-  expect(output).toBe("engenho get: leaky://***@host/shop: connection refused for ***\n");
+  expect(output).toBe(
+    "engenho get: leaky://***@host/shop: connection refused for *** (thrown at leaky.mjs:8:15)\n",
+  );
   expect(status).toBe(1);
 });

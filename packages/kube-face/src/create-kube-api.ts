@@ -56,6 +56,12 @@ export interface KubeApiOptions {
   readonly log?: (line: string) => void;
   /** Whether `log` also receives a line for each request. Default: false. */
   readonly logRequests?: boolean;
+  /**
+   * Whether `fetch` and `send` add to the message of an `internal` error where the backend's code
+   * threw it. Leave it off if you pass their responses on, because that is a path of this machine.
+   * `handle` never adds it, and `log` always gets it. Default: false.
+   */
+  readonly showThrowPlaces?: boolean;
   /** Called once if the store has failed for good. Only opening it again helps. */
   readonly onStoreFailure?: (error: BackendError) => void;
 }
@@ -129,13 +135,14 @@ export async function openApi(
     await close();
     throw error;
   }
+  const inProcess = { ...context, showsThrowPlaces: options.showThrowPlaces === true };
   const api: KubeApi = {
     handle(request, response) {
       track(response);
       void serveHttp(context, request, response);
     },
-    fetch: (path, request = {}) => serveInProcess(context, path, request, track),
-    send: (path, request = {}) => replyInProcess(context, path, request, track),
+    fetch: (path, request = {}) => serveInProcess(inProcess, path, request, track),
+    send: (path, request = {}) => replyInProcess(inProcess, path, request, track),
     close,
     [Symbol.asyncDispose]: close,
   };

@@ -19,7 +19,7 @@ import { visible } from "../terminal/visible.ts";
 
 /** Disposing of the client leaves the store open. */
 export async function clientOf(store: StoreBackend, options?: KubeApiOptions): Promise<Client> {
-  const api = await createKubeApi(store, { keepUids: true, ...options });
+  const api = await createKubeApi(store, { keepUids: true, showThrowPlaces: true, ...options });
   const { externalWrites, defaultNamespace = fallbackNamespace } = store.capabilities;
   // No kubelet can reach this private API to confirm a Pod's deletion. A cluster, or a backend that
   // runs Pods itself, would kill them.

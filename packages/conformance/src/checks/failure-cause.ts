@@ -2,13 +2,9 @@
 
 import { AssertionError } from "node:assert";
 import { BackendError, type ErrorCode } from "@engenho/sdk";
-import { stackFrames } from "../stores/leaks/handle-tracker.ts";
-import { causeChain } from "../subject/error-line.ts";
+import { causeChain, isOurPlace, stackPlaces } from "@engenho/sdk/internal";
 import { fingerprintOf } from "./error-fingerprint.ts";
 import { ruledOutBy, violatedBy } from "./violations.ts";
-
-/** The directory that holds this package and the SDK. */
-const packages = /^(?:file:\/\/)?(.*\/)conformance\/(?:src|dist)\//.exec(import.meta.url)?.[1];
 
 /** These codes report a fault of the backend, whichever call or assertion meets it. */
 const faultCodes: ReadonlySet<ErrorCode> = new Set([
@@ -66,13 +62,6 @@ function isAuthors(error: Error): boolean {
   if (error instanceof AssertionError) return false;
   // The SDK makes the errors that stand for a driver program's reply, or for a thrown string.
   if (error.cause !== undefined || /^ +at responseError\b/m.test(String(error.stack))) return true;
-  const place = stackFrames(String(error.stack)).find((each) => !each.startsWith("node:"));
-  return place === undefined || !isOurs(place);
-}
-
-/** Whether a stack frame is in Node, in our packages or in a test runner. */
-export function isOurs(place: string): boolean {
-  if (/^node:|[/\\]node_modules[/\\](?:@engenho|fast-check|@?vitest)[/\\]/.test(place)) return true;
-  const inPackages = packages === undefined ? undefined : place.split(packages)[1];
-  return /^(?:sdk|conformance)\/(?:src|dist)\//.test(inPackages ?? "");
+  const place = stackPlaces(String(error.stack)).find((each) => !each.startsWith("node:"));
+  return place === undefined || !isOurPlace(place);
 }

@@ -1,12 +1,13 @@
 /** Helpers for checks that break a handle's connection. */
 
 import { BackendError, type StoreBackend } from "@engenho/sdk";
+import { causeChain } from "@engenho/sdk/internal";
 import type { Store } from "../stores/context.ts";
 import { backendErrorIn } from "../stores/history/fault-judge.ts";
 import { currentScope, noteProgress } from "../stores/leaks/requirement-scope.ts";
 import { formatDuration } from "../stores/timing/deadline.ts";
 import { hitLimit, recoveryTimeoutMs } from "../stores/timing/result-timeout.ts";
-import { causeChain, errorLine } from "../subject/error-line.ts";
+import { errorLine } from "../subject/error-line.ts";
 import { isOutage } from "./assertions.ts";
 import { wait } from "./scenarios/pause.ts";
 

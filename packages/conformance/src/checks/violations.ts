@@ -1,6 +1,6 @@
 /** Records on a failure which requirement it violates. One check can enforce many. */
 
-import { causeChain } from "../subject/error-line.ts";
+import { causeChain } from "@engenho/sdk/internal";
 
 /** The fields that the suite adds to the errors of checks. */
 interface Attributed extends Error {

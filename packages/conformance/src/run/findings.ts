@@ -2,6 +2,7 @@
 
 import { AssertionError } from "node:assert";
 import { BackendError } from "@engenho/sdk";
+import { causeChain } from "@engenho/sdk/internal";
 import { originOf, violationOf } from "../checks/failure-cause.ts";
 import { ScenarioError } from "../checks/scenarios/scenario-error.ts";
 import { isBinding, ruledOutBy } from "../checks/violations.ts";
@@ -14,7 +15,7 @@ import { ExcusedTimeout, isSkip, OtherStoreSignal } from "../stores/skip-signal.
 import type { CallLog } from "../stores/timing/call-log.ts";
 import { formatDuration, mostProgress } from "../stores/timing/deadline.ts";
 import { LimitError } from "../stores/timing/result-timeout.ts";
-import { causeChain, errorDetails, errorLine } from "../subject/error-line.ts";
+import { errorDetails, errorLine } from "../subject/error-line.ts";
 import type { RunState } from "../subject/plugin-subject.ts";
 import type { Problem, Symptom } from "../verdict/attempt.ts";
 import type { FailureKind } from "../verdict/report.ts";

@@ -1,6 +1,7 @@
 /** Runs one check in stores of its own, and records what happened. */
 
 import { aborted } from "node:util";
+import { causeChain } from "@engenho/sdk/internal";
 import { leaveMarker } from "../checks/leave-marker.ts";
 import { throughHandle } from "../checks/through-handle.ts";
 import type { CheckSettings } from "../stores/check-settings.ts";
@@ -15,7 +16,6 @@ import {
 import { OpenStores } from "../stores/open-stores.ts";
 import { CallLog } from "../stores/timing/call-log.ts";
 import { settleUnlessIdle, timedOut } from "../stores/timing/deadline.ts";
-import { causeChain } from "../subject/error-line.ts";
 import { type Attempt, stoppedAttempt } from "../verdict/attempt.ts";
 import { deriveSeed } from "./derive-seed.ts";
 import { comparisonLog, logComparison } from "./explain/audit.ts";

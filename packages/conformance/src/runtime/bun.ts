@@ -34,7 +34,6 @@ export const bun: Runtime = {
       return Reflect.apply(write, self, args);
     });
   },
-  asNodeStack: (stack) => stack.replaceAll(/(?<=\(|at )(?:internal|bun):/g, "node:"),
 };
 
 function report(timer: NodeJS.Timeout, below: Trap): void {

@@ -35,7 +35,6 @@ export const deno: Runtime = {
       }
     }
   },
-  asNodeStack: (stack) => stack.replaceAll(/(?<=\(|at )ext:(?:deno_node\/)?/g, "node:"),
 };
 
 function replacedBy(name: string, [path, , options]: readonly unknown[]): unknown {

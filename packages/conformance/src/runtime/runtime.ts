@@ -34,6 +34,4 @@ export interface Runtime {
   fireEarly(timer: NodeJS.Timeout): void;
   /** Wraps the runtime's own API for files. */
   followFileCalls(listener: FileListener): void;
-  /** Gives the runtime's built-in modules the prefix `node:` in a stack. */
-  asNodeStack(stack: string): string;
 }

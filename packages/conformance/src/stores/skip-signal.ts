@@ -1,6 +1,6 @@
 /** Errors that end a check without a pass or a failure. */
 
-import { causeChain } from "../subject/error-line.ts";
+import { causeChain } from "@engenho/sdk/internal";
 
 /** Thrown by `context.skip`. Property tests wrap it, so look for it with {@link skipIn}. */
 export class SkipSignal extends Error {

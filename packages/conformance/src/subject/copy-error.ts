@@ -1,7 +1,8 @@
 /** Tells a failure to copy a store from a failure to open the copy. */
 
 import { sep } from "node:path";
-import { causeChain, errorLine } from "./error-line.ts";
+import { causeChain } from "@engenho/sdk/internal";
+import { errorLine } from "./error-line.ts";
 
 /** A hook could not copy a store. That says nothing about the backend. */
 export class CopyError extends Error {

@@ -2,6 +2,7 @@
 
 import { inspect, type InspectOptions, stripVTControlCharacters } from "node:util";
 import { BackendError } from "@engenho/sdk";
+import { causeChain } from "@engenho/sdk/internal";
 import { safeLines, shorten, longestSecret, withoutSecrets } from "./safe-text.ts";
 
 /** The most characters of a message that are parsed, and of an error with its stack and causes. */
@@ -46,19 +47,6 @@ function inspectBriefly(value: unknown, options: InspectOptions): string {
 
 function plainText(text: string): string {
   return stripVTControlCharacters(shorten(text, longestError));
-}
-
-/** The error followed by its causes, outermost first. */
-export function causeChain(error: unknown): Error[] {
-  const chain: Error[] = [];
-  for (
-    let current = error;
-    current instanceof Error && !chain.includes(current);
-    current = current.cause
-  ) {
-    chain.push(current);
-  }
-  return chain;
 }
 
 /** Clients often wrap the useful part: "fetch failed" has "connect ECONNREFUSED" as its cause. */

@@ -1,6 +1,7 @@
 /** Rewrites the state record, which shows standbys and operators that this face can write. */
 
 import { BackendError } from "@engenho/sdk";
+import { withThrowPlace } from "@engenho/sdk/internal";
 import { detectionMs, type FaceContext } from "./face-context.ts";
 
 export class Heartbeat {
@@ -30,7 +31,7 @@ export class Heartbeat {
       if (BackendError.is(error) && error.code !== "locked" && error.code !== "conflict") {
         this.#hasFailed = true;
         const risk = state.isShared ? ", so a standby may take over" : "";
-        warn(`cannot write a heartbeat${risk}: ${error.reason}`);
+        warn(`cannot write a heartbeat${risk}: ${withThrowPlace(error.reason, error)}`);
       }
       throw error;
     } finally {

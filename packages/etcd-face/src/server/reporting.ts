@@ -1,7 +1,7 @@
 /** Passes the face's calls and warnings to the monitor. */
 
 import { BackendError, type Clock } from "@engenho/sdk";
-import type { Monitor } from "@engenho/sdk/internal";
+import type { AnsweredRequest, Monitor } from "@engenho/sdk/internal";
 import type { RpcError } from "../protocol/rpc-error.ts";
 import type { CallObserver } from "./grpc-calls.ts";
 
@@ -19,14 +19,10 @@ export function callObserver(monitor: Monitor): CallObserver {
   };
 }
 
-function failureOf({
-  status,
-  message,
-  cause,
-}: RpcError): { kind: string; message: string } | undefined {
+function failureOf({ status, message, cause }: RpcError): AnsweredRequest["failure"] {
   if (cause !== undefined) {
     const error = BackendError.from(cause);
-    return { kind: error.code, message: error.message };
+    return { kind: error.code, message: error.message, cause };
   }
   const isServerFault = status === "Unavailable" || status === "ResourceExhausted";
   return isServerFault ? { kind: message, message } : undefined;

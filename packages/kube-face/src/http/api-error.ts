@@ -10,8 +10,14 @@ export class ApiError extends Error {
   readonly reason: string;
   readonly details: JsonObject | undefined;
 
-  constructor(code: number, reason: string, message: string, details?: JsonObject) {
-    super(message);
+  constructor(
+    code: number,
+    reason: string,
+    message: string,
+    details?: JsonObject,
+    options?: ErrorOptions,
+  ) {
+    super(message, options);
     this.code = code;
     this.reason = reason;
     this.details = details;
@@ -167,5 +173,5 @@ export function toApiError(error: unknown): ApiError {
   if (error instanceof UnsafeValueError) return badRequest(error.message);
   const known = BackendError.from(error);
   const [code, reason] = statusByStoreCode[known.code] ?? [500, "InternalError"];
-  return new ApiError(code, reason, known.reason, { storeCode: known.code });
+  return new ApiError(code, reason, known.reason, { storeCode: known.code }, { cause: known });
 }

@@ -15,6 +15,8 @@ export interface ApiContext {
   readonly cleaner: Cleaner;
   readonly controllers: Controllers;
   readonly monitor: Monitor;
+  /** Whether a response may have paths of this machine. Never for a client on the network. */
+  readonly showsThrowPlaces?: boolean;
 }
 
 export interface ApiRequest {

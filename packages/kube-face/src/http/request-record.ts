@@ -1,6 +1,6 @@
 /** Describes a request for the metrics and the log. */
 
-import type { Monitor } from "@engenho/sdk/internal";
+import type { AnsweredRequest, Monitor } from "@engenho/sdk/internal";
 import { qualifiedName } from "../kinds/kind.ts";
 import { textAt } from "../values/read.ts";
 import type { ApiError } from "./api-error.ts";
@@ -36,13 +36,13 @@ export class RequestRecord {
     this.#record(code, undefined);
   }
 
-  failed({ code, reason, message, details }: ApiError): void {
+  failed({ code, reason, message, details, cause }: ApiError): void {
     const storeCode = textAt(details, "storeCode");
-    this.#record(code, code < 500 ? undefined : { kind: storeCode ?? reason, message });
+    this.#record(code, code < 500 ? undefined : { kind: storeCode ?? reason, message, cause });
     if (storeCode !== undefined && code > 500) this.#monitor.suspectOutage();
   }
 
-  #record(code: number, failure: { kind: string; message: string } | undefined): void {
+  #record(code: number, failure: AnsweredRequest["failure"]): void {
     this.#monitor.record({
       verb: this.#verb,
       resource: this.#resource,

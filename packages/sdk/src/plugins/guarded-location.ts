@@ -12,6 +12,7 @@ import {
 } from "../plugin/index.ts";
 import type { PluginOrigin } from "./load-plugin.ts";
 import { runtimeAdvice } from "./runtime.ts";
+import { withSamePlaces, withThrowPlace } from "./thrown-at.ts";
 
 /** Parses an address with a plugin. */
 export function guardedLocation(
@@ -26,7 +27,8 @@ export function guardedLocation(
   } catch (error) {
     if (BackendError.is(error)) throw withoutSecrets(error, address);
     const reason = `the plugin ${module} could not parse the address: ${BackendError.from(error).reason}`;
-    throw new BackendError("invalid_reference", redactMessage(reason, address), {
+    const placed = isMistake(error) ? withThrowPlace(reason, error) : reason;
+    throw new BackendError("invalid_reference", redactMessage(placed, address), {
       verb: "open",
       field: "address",
     });
@@ -57,6 +59,11 @@ export function guardedLocation(
   };
 }
 
+/** Unlike the error of `new URL`, or one that `parse` throws on purpose, it is about the code. */
+function isMistake(error: unknown): boolean {
+  return (error instanceof TypeError || error instanceof ReferenceError) && !("code" in error);
+}
+
 function withAdvice(error: unknown): unknown {
   const advice = runtimeAdvice(error);
   if (advice === undefined) return error;
@@ -76,11 +83,13 @@ function withAddress(error: unknown, address: string): unknown {
 
 /**
  * Returns the same error unless it quotes a secret. The cause is dropped then, because it would
- * quote it too.
+ * quote it too. An `internal` error keeps only the places of its stack.
  */
 function withoutSecrets(error: unknown, address: string): unknown {
   const { code, reason, backend, verb, field, outcome, retryable } = BackendError.from(error);
   const redacted = redactMessage(reason, address);
   if (redacted === reason) return error;
-  return new BackendError(code, redacted, { backend, verb, field, outcome, retryable });
+  const details = { backend, verb, field, outcome, retryable };
+  if (code !== "internal") return new BackendError(code, redacted, details);
+  return new BackendError(code, redacted, { ...details, cause: withSamePlaces(redacted, error) });
 }

@@ -1,8 +1,8 @@
 /** Carries the calls of a failed concurrent history from its check to its trace. */
 
+import { causeChain } from "@engenho/sdk/internal";
 import { callBehind } from "../../stores/history/call-history.ts";
 import type { HistoryEntry } from "../../stores/history/history-entry.ts";
-import { causeChain } from "../../subject/error-line.ts";
 import { fail } from "../assertions.ts";
 import type { Operation, OperationInput } from "./operation.ts";
 import { showBriefly } from "./show-history.ts";

@@ -1,27 +1,14 @@
 /** Finds the call of the author's code whose error made a check fail. */
 
 import { BackendError } from "@engenho/sdk";
+import { causeChain, thrownAt } from "@engenho/sdk/internal";
 import { fingerprintOf } from "../../checks/error-fingerprint.ts";
-import { isOurs } from "../../checks/failure-cause.ts";
 import type { DriverCall } from "../../stores/driver-calls/driver-call.ts";
-import { displayPlace, stackFrames } from "../../stores/leaks/handle-tracker.ts";
 import { formatDuration } from "../../stores/timing/deadline.ts";
-import { causeChain } from "../../subject/error-line.ts";
 import type { Disagreement } from "./disagreement.ts";
 import { describeError, methodOf, nameOf } from "./words.ts";
 
 const streamMethods: ReadonlySet<string> = new Set(["changes", "sync", "latest", "readAfter"]);
-
-/** The first stack frame outside Node and our packages, and who called it if it is a library's. */
-export function placeOf(error: unknown): string | undefined {
-  const places = causeChain(error)
-    .toReversed()
-    .flatMap(({ stack }) => stackFrames(String(stack)))
-    .filter((place) => !isOurs(place));
-  const caller = places.find((place) => !place.includes("/node_modules/"));
-  const shown = new Set([places[0] ?? [], caller ?? []].flat());
-  return shown.size === 0 ? undefined : [...shown].map(displayPlace).join(", called from ");
-}
 
 /** The calls that threw, except for conflicts, which are results. */
 export function failedCalls(calls: readonly DriverCall[]): DriverCall[] {
@@ -70,7 +57,7 @@ export function thrownBy(call: DriverCall): Disagreement {
   const { written = [], target, batch = [], thrown, method } = call;
   const isOneKey = written.length === 1 && batch.length <= 1 && method !== "replaceAll";
   const item = isOneKey ? written[0] : target;
-  const place = placeOf(thrown?.error);
+  const place = thrownAt(thrown?.error);
   const text = describeError(thrown?.error);
   const summary = `${methodOf(call)}${item ? ` of ${nameOf(item)}` : ""} threw ${text}${place ? ` (at ${place})` : ""}`;
   const root = causeChain(thrown?.error).at(-1) ?? thrown?.error;

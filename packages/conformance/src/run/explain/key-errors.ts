@@ -4,7 +4,7 @@
  * driver that followed it would report an outage as missing data.
  */
 
-import { causeChain } from "../../subject/error-line.ts";
+import { causeChain } from "@engenho/sdk/internal";
 
 export function mayMeanMissingKey(error: unknown): boolean {
   return mentions(error, /\b(?:404|ENOENT)\b|not.?found|no.?such|not.?exist/i);

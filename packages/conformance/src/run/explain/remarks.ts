@@ -1,14 +1,15 @@
 /** Facts and advice that may help with a failure, although they prove nothing. */
 
+import { causeChain, thrownAt } from "@engenho/sdk/internal";
 import type { CallRecord } from "../../stores/driver-calls/call-record.ts";
 import type { StoreHistory } from "../../stores/history/call-history.ts";
 import { backendErrorIn } from "../../stores/history/fault-judge.ts";
 import { LimitError } from "../../stores/timing/result-timeout.ts";
-import { causeChain, errorLine } from "../../subject/error-line.ts";
+import { errorLine } from "../../subject/error-line.ts";
 import { sourceOf } from "../../subject/subject-source.ts";
 import type { Subject } from "../../subject/subject.ts";
 import type { Finding } from "../findings.ts";
-import { callBehind, lastStreamError, placeOf, thrownBy } from "./author-errors.ts";
+import { callBehind, lastStreamError, thrownBy } from "./author-errors.ts";
 import { describeHook } from "./describe-call.ts";
 import { pendingRemark } from "./hangs.ts";
 import { crashHooks, isFault } from "./model.ts";
@@ -28,7 +29,8 @@ export function remarksOn(finding: Finding, store: StoreHistory): string[] {
   const stream = lastStreamError(calls);
   // An assertion's own place is in the suite, but it may wrap an error of the backend.
   const root = causeChain(error).at(-1);
-  const place = root?.name === "AssertionError" || failed !== undefined ? undefined : placeOf(root);
+  const place =
+    root?.name === "AssertionError" || failed !== undefined ? undefined : thrownAt(root);
   const fault = failureKind === "stray" ? calls.findLast(isFault) : undefined;
   const mayBeSlow =
     causeChain(error).some((each) => each instanceof LimitError && each.mayBeSlow) &&

@@ -6,7 +6,7 @@ import {
   defaultCapabilities,
   type TcpEndpoint,
 } from "@engenho/sdk";
-import { otherRuntime, runtimeAdvice } from "@engenho/sdk/internal";
+import { causeChain, otherRuntime, runtimeAdvice, thrownAt } from "@engenho/sdk/internal";
 import { whyTooOld } from "@engenho/sdk/internal/runtime-version";
 import { refuseObstacle } from "../obstacles/find-obstacle.ts";
 import { refusesConnections } from "../server-monitor.ts";
@@ -15,12 +15,11 @@ import { CannotRunError } from "../../subject/cannot-run-error.ts";
 import { capabilitiesFault } from "./capabilities-fault.ts";
 import type { CheckSettings } from "../../stores/check-settings.ts";
 import { formatDuration, settleUnlessIdle, timedOut } from "../../stores/timing/deadline.ts";
-import { causeChain, errorLine, safeCause } from "../../subject/error-line.ts";
+import { errorLine, safeCause } from "../../subject/error-line.ts";
 import { manifestFault } from "./manifest-fault.ts";
 import { rootFault } from "./root-fault.ts";
 import { OpenStores } from "../../stores/open-stores.ts";
 import { CallLog } from "../../stores/timing/call-log.ts";
-import { placeOf } from "../explain/author-errors.ts";
 import { prove } from "../explain/explain.ts";
 import { findHang } from "../explain/hangs.ts";
 import type { Subject } from "../../subject/subject.ts";
@@ -125,7 +124,7 @@ function whyNotOpen(error: unknown, calls: CallLog): string {
 function placeOfMistake(error: unknown): string {
   if (BackendError.is(error) && error.code !== "internal") return "";
   // Only the root counts, because `fetch` wraps every network error in a TypeError.
-  const place = causeChain(error).at(-1) instanceof TypeError ? placeOf(error) : undefined;
+  const place = causeChain(error).at(-1) instanceof TypeError ? thrownAt(error) : undefined;
   return place === undefined ? "" : ` (at ${place})`;
 }
 

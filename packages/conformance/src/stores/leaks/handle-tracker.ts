@@ -4,9 +4,8 @@ import { createHook } from "node:async_hooks";
 import { subscribe, unsubscribe } from "node:diagnostics_channel";
 import type { Agent, ClientRequest } from "node:http";
 import type { Socket } from "node:net";
-import { relative } from "node:path";
-import { fileURLToPath } from "node:url";
 import type { Worker } from "node:worker_threads";
+import { displayPlace, stackPlaces } from "@engenho/sdk/internal";
 import { followChannels } from "../../runtime/channel-handles.ts";
 import { runtime } from "../../runtime/current.ts";
 import type { AnyFunction, NewHandle } from "../../runtime/runtime.ts";
@@ -198,13 +197,9 @@ function captureOrigin(
   return origin;
 }
 
-/** The places in a stack, innermost first: `file:///…/driver.ts:12:5`, `node:net:1105:8`. */
-export function stackFrames(stack: string): string[] {
-  // A stack begins with the message, on which the pattern below could take quadratic time.
-  return ((runtime?.asNodeStack(stack) ?? stack).match(/^ +at .*/gm) ?? []).flatMap((line) => {
-    const place = /((?:file:|node:|\/|[A-Za-z]:\\)[^()]*:\d+:\d+)\)?$/.exec(line)?.[1];
-    return place === undefined || place.replace(/:\d+:\d+$/, "").endsWith(ownFile) ? [] : [place];
-  });
+/** The places in a stack, without those of this file. */
+function stackFrames(stack: string): string[] {
+  return stackPlaces(stack).filter((place) => !place.replace(/:\d+:\d+$/, "").endsWith(ownFile));
 }
 
 const ownFile = import.meta.url.slice(import.meta.url.lastIndexOf("/") + 1);
@@ -232,12 +227,4 @@ function isRuntimePool(frames: readonly string[]): boolean {
 function isLibraryPool(place: string): boolean {
   const [, ...inPackages] = place.split("node_modules");
   return /pool|undici/i.test(inPackages.at(-1) ?? "");
-}
-
-export function displayPlace(place: string): string {
-  const position = /:\d+:\d+$/.exec(place)?.[0] ?? "";
-  const file = place.slice(0, place.length - position.length);
-  const path = file.startsWith("file:") ? fileURLToPath(file) : file;
-  const shown = relative(process.cwd(), path);
-  return `${shown.startsWith("..") ? path : shown}${position}`;
 }

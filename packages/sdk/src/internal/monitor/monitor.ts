@@ -4,6 +4,7 @@ import { SharedCall } from "../../backend/async/shared-call.ts";
 import { deniedAdvice, hasOwnAdvice } from "../../backend/cache/damage.ts";
 import { type Clock, systemClock } from "../../backend/index.ts";
 import { BackendError, type Diagnostics, type StoreBackend } from "../../contract/index.ts";
+import { withThrowPlace } from "../../plugins/thrown-at.ts";
 import { visible } from "../visible.ts";
 import { counter, gauge, metricsText, processMetrics, RequestMetrics } from "./metrics.ts";
 import { RateLimit } from "./rate-limit.ts";
@@ -46,7 +47,14 @@ export interface AnsweredRequest {
   /** The value of `performance.now()` when the request arrived. */
   readonly startedAt: number;
   /** Set if the server is at fault. Each kind is logged at most once a minute. */
-  readonly failure?: { readonly kind: string; readonly message: string } | undefined;
+  readonly failure?: Failure | undefined;
+}
+
+interface Failure {
+  readonly kind: string;
+  readonly message: string;
+  /** What was thrown. If it is an `internal` error, the log says where. */
+  readonly cause?: unknown;
 }
 
 /** The response to a health check or to a request for metrics. */
@@ -114,7 +122,8 @@ export class Monitor {
     const omitted = limit.take();
     if (omitted !== undefined) {
       const others = omitted === 0 ? "" : ` (and ${omitted} more since the last such line)`;
-      this.log(`error: ${request}: ${failure.message}${others}`);
+      const message = withThrowPlace(failure.message, failure.cause);
+      this.log(`error: ${request}: ${message}${others}`);
     }
   }
 

@@ -2,6 +2,7 @@
 
 import { diagnosticsOfParts, linesOfField } from "../../backend/safe-diagnostics.ts";
 import { BackendError, type Diagnostics, type StoreBackend } from "../../contract/index.ts";
+import { withThrowPlace } from "../../plugins/thrown-at.ts";
 
 /** A store that takes longer than this to answer counts as unavailable. */
 const probeTimeoutMs = 3_000;
@@ -65,6 +66,6 @@ export async function probe(store: StoreBackend): Promise<string | undefined> {
   } catch (error) {
     const { code, reason } = BackendError.from(error);
     if (options.signal.aborted) return `${store.name}: no answer within ${probeTimeoutMs} ms`;
-    return answers.has(code) ? undefined : reason;
+    return answers.has(code) ? undefined : withThrowPlace(reason, error);
   }
 }
