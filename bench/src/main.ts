@@ -4,9 +4,9 @@
 
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { parseArgs } from "node:util";
+import { currentMachine } from "@engenho/sdk/internal";
 import type { Size } from "./bench-case.ts";
 import { loadSuite, suiteNames } from "./load-suites.ts";
-import { currentMachine } from "./machine.ts";
 import type { BenchReport, CaseResult, SuiteResult } from "./results.ts";
 import { runCase } from "./run-case.ts";
 import { withSummary } from "./summary.ts";

@@ -1,5 +1,6 @@
 /** The child process of a memory measurement. It prints its sample as JSON. */
 
+import { settledMemory } from "@engenho/sdk/internal";
 import type { Trial } from "./bench-case.ts";
 import { loadSuite } from "./load-suites.ts";
 import type { MemorySample, MemoryTask } from "./memory.ts";
@@ -21,23 +22,5 @@ async function measure(trial: Trial): Promise<MemorySample> {
   const before = await settledMemory();
   await trial.run();
   const after = await settledMemory();
-  return {
-    figure: after.rss - before.rss,
-    heap: after.heapUsed + after.arrayBuffers - before.heapUsed - before.arrayBuffers,
-  };
-}
-
-/**
- * Memory usage after garbage collection. It waits because buffers are freed later, on another
- * thread. The final last-resort collection also releases V8's young generation, which can be 130 MB
- * regardless of what is retained.
- */
-async function settledMemory(): Promise<NodeJS.MemoryUsage> {
-  if (globalThis.gc === undefined) throw new Error("start it with --expose-gc");
-  for (let i = 0; i < 4; i++) {
-    globalThis.gc();
-    await new Promise((resolve) => setTimeout(resolve, 50));
-  }
-  globalThis.gc({ type: "major", execution: "sync", flavor: "last-resort" });
-  return process.memoryUsage();
+  return { figure: after.resident - before.resident, heap: after.heap - before.heap };
 }

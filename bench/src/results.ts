@@ -1,8 +1,7 @@
 /** The schema of reports/bench.json. */
 
+import type { Machine, Spread } from "@engenho/sdk/internal";
 import type { Bar, BenchCase, Size } from "./bench-case.ts";
-import type { Machine } from "./machine.ts";
-import type { Spread } from "./statistics.ts";
 
 export interface BenchReport {
   readonly schema: "engenho.bench/v1";

@@ -3,10 +3,10 @@
  * equally.
  */
 
+import { type Spread, spreadOf, timeRun } from "@engenho/sdk/internal";
 import type { BenchCase, Contestant, Size, Trial } from "./bench-case.ts";
 import { measureMemory } from "./memory.ts";
 import { type CaseResult, isMet, type Row } from "./results.ts";
-import { type Spread, spreadOf } from "./statistics.ts";
 
 /** Odd numbers, so that the median is an actual round. */
 const defaultRounds: Readonly<Record<Size, number>> = { full: 7, small: 5, tiny: 1 };
@@ -114,16 +114,10 @@ async function takeTurns(
   }
 }
 
-/**
- * Times one run in seconds. It first collects the previous contestant's young garbage. A full
- * collection would also discard optimised code, which makes YAML parsing three times slower.
- */
+/** Times one run in seconds. */
 async function timed(trial: Trial, round: number): Promise<number> {
   await trial.before?.(round);
-  globalThis.gc?.({ type: "minor" });
-  const start = performance.now();
-  await trial.run();
-  const seconds = (performance.now() - start) / 1000;
+  const seconds = await timeRun(() => trial.run());
   await trial.after?.();
   return seconds;
 }

@@ -1,8 +1,8 @@
 /** Formats results as tables for the terminal and for bench/results.md. */
 
+import type { Spread } from "@engenho/sdk/internal";
 import type { Bar } from "./bench-case.ts";
 import type { CaseResult, Row, SuiteResult } from "./results.ts";
-import type { Spread } from "./statistics.ts";
 
 const headings = [
   "case",

@@ -4,9 +4,9 @@ import { setImmediate } from "node:timers/promises";
 import { encodeSnapshot } from "@engenho/sdk";
 import { createObjectStoreBackend, type ObjectStore } from "@engenho/sdk/object-store";
 import { findServer, minio, startMinio } from "@engenho/testbed";
+import { callAll } from "@engenho/sdk/internal";
 import { openBucket } from "../../examples/s3/src/bucket.ts";
 import type { BenchCase, Contestant } from "../src/bench-case.ts";
-import { callAll } from "../src/call-all.ts";
 import { envelopeOf, freshManifests } from "../src/fixtures.ts";
 
 type Objects = readonly (readonly [key: string, bytes: Uint8Array])[];

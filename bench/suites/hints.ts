@@ -8,10 +8,10 @@ import {
   type ServerObjects,
 } from "@engenho/sdk/object-store";
 import { etcd, findServer, serverForTests, startEtcd } from "@engenho/testbed";
+import { spreadOf } from "@engenho/sdk/internal";
 import { plugin } from "../../examples/etcd-log/src/plugin.ts";
 import type { BenchCase, Contestant, Trial } from "../src/bench-case.ts";
 import { freshManifests } from "../src/fixtures.ts";
-import { spreadOf } from "../src/statistics.ts";
 
 const server = await serverForTests(etcd);
 

@@ -9,8 +9,8 @@ import { Agent, type IncomingMessage, request } from "node:http";
 import { text } from "node:stream/consumers";
 import { createNomadBackend } from "@engenho/backend-nomad";
 import { type Nomad, nomad, serverForTests, startNomad } from "@engenho/testbed";
+import { callAll } from "@engenho/sdk/internal";
 import type { BenchCase, Contestant } from "../src/bench-case.ts";
-import { callAll } from "../src/call-all.ts";
 
 const server = await serverForTests(nomad);
 

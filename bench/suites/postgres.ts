@@ -5,8 +5,8 @@ import { startRelay } from "@engenho/conformance";
 import { formatReference } from "@engenho/sdk";
 import { findServer, postgres, serverForTests, startPostgres } from "@engenho/testbed";
 import { Pool } from "pg";
+import { callAll } from "@engenho/sdk/internal";
 import type { BenchCase, Contestant } from "../src/bench-case.ts";
-import { callAll } from "../src/call-all.ts";
 import { freshManifests } from "../src/fixtures.ts";
 import type { Manifest } from "../src/manifests.ts";
 

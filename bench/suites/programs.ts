@@ -6,9 +6,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { StoreBackend } from "@engenho/sdk";
 import { openProgramBackend } from "@engenho/sdk/program";
+import { callAll } from "@engenho/sdk/internal";
 import { openSqliteBackend } from "../../examples/custom-backend/sqlite-backend.ts";
 import type { BenchCase, Contestant } from "../src/bench-case.ts";
-import { callAll } from "../src/call-all.ts";
 import { freshManifests } from "../src/fixtures.ts";
 
 const driver = join(import.meta.dirname, "../../packages/conformance/templates/python/driver.py");

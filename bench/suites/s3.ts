@@ -2,10 +2,10 @@
 
 import { randomUUID } from "node:crypto";
 import { findServer, type Minio, minio, startMinio } from "@engenho/testbed";
+import { callAll } from "@engenho/sdk/internal";
 import { openBucket } from "../../examples/s3/src/bucket.ts";
 import { plugin } from "../../examples/s3/src/plugin.ts";
 import type { BenchCase, Contestant } from "../src/bench-case.ts";
-import { callAll } from "../src/call-all.ts";
 import { freshManifests } from "../src/fixtures.ts";
 
 async function start(): Promise<Minio> {

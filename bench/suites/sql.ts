@@ -3,9 +3,9 @@
 import { plugin as backendPlugin } from "@engenho/backend-postgres";
 import type { BackendPlugin } from "@engenho/sdk";
 import { findServer, postgres, serverForTests, startPostgres } from "@engenho/testbed";
+import { callAll } from "@engenho/sdk/internal";
 import { plugin as blockPlugin } from "../../examples/mysql/test/postgres-plugin.ts";
 import type { BenchCase, Contestant } from "../src/bench-case.ts";
-import { callAll } from "../src/call-all.ts";
 import { freshManifests } from "../src/fixtures.ts";
 
 function applies(writers: number, atLeast: number, operations: BenchCase["operations"]): BenchCase {

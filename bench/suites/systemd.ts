@@ -11,8 +11,8 @@ import { createSupervisedBackend, createSystemdBackend } from "@engenho/backend-
 import { replaceFile } from "@engenho/sdk/files";
 import { startSystemd, type SystemdMachine, systemdProblem } from "@engenho/testbed";
 import dbus from "dbus-native";
+import { callAll } from "@engenho/sdk/internal";
 import type { BenchCase, Contestant } from "../src/bench-case.ts";
-import { callAll } from "../src/call-all.ts";
 
 const problem = await systemdProblem({ podman: true });
 if (problem !== undefined) console.warn(`SKIPPED systemd: ${problem}`);

@@ -7,13 +7,12 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { etcd } from "@engenho/testbed";
 import { expect, onTestFinished, test, vi } from "vitest";
+import { currentMachine, type Spread, spreadOf } from "@engenho/sdk/internal";
 import type { BenchCase, Contestant } from "../src/bench-case.ts";
 import { loadSuite, suiteNames } from "../src/load-suites.ts";
-import { currentMachine } from "../src/machine.ts";
 import { manifest, manifestBytes } from "../src/manifests.ts";
 import type { BenchReport } from "../src/results.ts";
 import { runCase } from "../src/run-case.ts";
-import { type Spread, spreadOf } from "../src/statistics.ts";
 import { withSummary } from "../src/summary.ts";
 import { withResults } from "../src/write-benchmarks.ts";
 

@@ -45,6 +45,7 @@ const namesByFolder: Readonly<Record<string, readonly string[]>> = {
     "assert-property",
     "author-text",
     "bare-folder",
+    "bench",
     "call-log",
     "capabilities",
     "children",

@@ -4,9 +4,9 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { createFsBackend } from "@engenho/backend-fs";
 import { createInMemoryBackend, decodeEnvelope, type StoreBackend } from "@engenho/sdk";
+import { callAll } from "@engenho/sdk/internal";
 import type { BenchCase, Contestant } from "../../src/bench-case.ts";
 import { type Body, freshBodies } from "../../src/bodies.ts";
-import { callAll } from "../../src/call-all.ts";
 import { makeDirectory } from "./directories.ts";
 
 type Read = (store: StoreBackend, bodies: readonly Body[]) => Promise<unknown>;

@@ -6,9 +6,9 @@
 import { join } from "node:path";
 import { monitorEventLoopDelay } from "node:perf_hooks";
 import { createFsBackend, type FsBackendOptions } from "@engenho/backend-fs";
+import { callAll } from "@engenho/sdk/internal";
 import type { BenchCase, Contestant } from "../../src/bench-case.ts";
 import { type Body, freshBodies } from "../../src/bodies.ts";
-import { callAll } from "../../src/call-all.ts";
 import { makeDirectory } from "./directories.ts";
 import { durablePeers } from "./durable-peers.ts";
 import { writeLoop } from "./write-loop.ts";

@@ -2,9 +2,9 @@
 
 import { join } from "node:path";
 import { createFsBackend, type FsBackendOptions } from "@engenho/backend-fs";
+import { callAll } from "@engenho/sdk/internal";
 import type { Contestant, Size } from "../../src/bench-case.ts";
 import { freshBodies } from "../../src/bodies.ts";
-import { callAll } from "../../src/call-all.ts";
 import { makeDirectory } from "./directories.ts";
 import { whenFilesAreWritten } from "./when-files-are-written.ts";
 

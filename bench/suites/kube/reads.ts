@@ -1,8 +1,8 @@
 /** Linearizable and cached reads, compared with plain GET requests for the same objects. */
 
 import type { KubeBackendOptions } from "@engenho/backend-kube";
+import { callAll } from "@engenho/sdk/internal";
 import type { BenchCase, Contestant } from "../../src/bench-case.ts";
-import { callAll } from "../../src/call-all.ts";
 import { openRawClient } from "./raw-client.ts";
 import { freshManifests, type Manifest, openStore } from "./server.ts";
 

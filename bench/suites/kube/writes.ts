@@ -3,8 +3,8 @@
  */
 
 import { encodeEnvelope } from "@engenho/sdk";
+import { callAll } from "@engenho/sdk/internal";
 import type { BenchCase, Contestant } from "../../src/bench-case.ts";
-import { callAll } from "../../src/call-all.ts";
 import { openRawClient } from "./raw-client.ts";
 import { freshManifests, type Manifest, openStore } from "./server.ts";
 

@@ -1,9 +1,9 @@
 /** Linearizable reads compared with plain range requests, and reads from memory. */
 
 import { createRaftBackend, type RaftBackendOptions } from "@engenho/backend-raft";
+import { callAll } from "@engenho/sdk/internal";
 import type { BenchCase, Contestant } from "../../src/bench-case.ts";
 import { type Body, freshBodies } from "../../src/bodies.ts";
-import { callAll } from "../../src/call-all.ts";
 import { endpoints, freshPrefix } from "./cluster.ts";
 import { openRawStore } from "./raw-store.ts";
 

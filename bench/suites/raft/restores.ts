@@ -2,8 +2,8 @@
 
 import { createRaftBackend } from "@engenho/backend-raft";
 import { encodeSnapshot, type LoadedEntry } from "@engenho/sdk";
+import { callAll } from "@engenho/sdk/internal";
 import type { BenchCase, Contestant } from "../../src/bench-case.ts";
-import { callAll } from "../../src/call-all.ts";
 import { byRound, envelopeOf, freshManifests } from "../../src/fixtures.ts";
 import { endpoints, freshPrefix } from "./cluster.ts";
 import { openRawStore } from "./raw-store.ts";

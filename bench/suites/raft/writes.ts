@@ -1,9 +1,9 @@
 /** Applies by one client and by many, compared with the same transactions sent directly. */
 
 import { createRaftBackend } from "@engenho/backend-raft";
+import { callAll } from "@engenho/sdk/internal";
 import type { BenchCase, Contestant } from "../../src/bench-case.ts";
 import { type Body, freshBodies } from "../../src/bodies.ts";
-import { callAll } from "../../src/call-all.ts";
 import { endpoints, freshPrefix } from "./cluster.ts";
 import { openRawStore } from "./raw-store.ts";
 

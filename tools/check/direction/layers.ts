@@ -50,6 +50,7 @@ const suiteFolders = [
   "run",
   "report",
   "interop",
+  "bench",
   "vitest",
 ];
 const suite = suiteFolders.map((folder) => `conformance/${folder}`);

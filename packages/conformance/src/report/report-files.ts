@@ -19,6 +19,9 @@ export type ReportFile = (typeof files)[ReportFormat][number];
 /** What `conformance interop` writes. */
 export const interopFile = "interop.json";
 
+/** What `conformance bench` writes. */
+export const benchFile = "bench.json";
+
 /** All formats. The command points the user to the first one that it wrote. */
 export const reportFormats: readonly ReportFormat[] = Object.keys(files) as ReportFormat[];
 

@@ -16,8 +16,8 @@ export interface AddressSource {
   readonly address: string;
   /** The values of `--backend`. */
   readonly backends: readonly string[];
-  /** Whether the subject only has to exchange snapshots, so that it may be a driver program. */
-  readonly isForInterop?: boolean;
+  /** Whether no crashes are tested, so that the plugin may be a driver program. */
+  readonly allowsProgram?: boolean;
 }
 
 interface ModuleSource {

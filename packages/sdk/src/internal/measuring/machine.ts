@@ -1,6 +1,7 @@
 /** Describes the hardware of a run, without anything that identifies a person or a host. */
 
 import { availableParallelism, cpus, release, totalmem, type } from "node:os";
+import { arch, versions } from "node:process";
 
 export interface Machine {
   /** The processor's model. */
@@ -17,7 +18,7 @@ export function currentMachine(): Machine {
     cpu: cpus()[0]?.model.trim() ?? "unknown",
     cores: availableParallelism(),
     memoryGiB: Math.round(totalmem() / 2 ** 30),
-    os: `${type()} ${release()} ${process.arch}`,
-    node: process.versions.node,
+    os: `${type()} ${release()} ${arch}`,
+    node: versions.node,
   };
 }
