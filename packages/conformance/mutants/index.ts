@@ -27,6 +27,7 @@ import { corruptionMutants } from "./durability/corruption.ts";
 import { crashMutants } from "./durability/crashes.ts";
 import { diskMutants } from "./durability/disk.ts";
 import { fileMutants } from "./durability/files.ts";
+import { openingMutants } from "./durability/opening.ts";
 import { durabilityMutants } from "./durability/persistence.ts";
 import { writeAheadLogMutants } from "./durability/write-ahead-log.ts";
 import { commitIdMutants } from "./external/commit-ids.ts";
@@ -97,4 +98,5 @@ export const mutants: readonly Mutant[] = [
   ...reportedMutants,
   ...pluginMutants,
   ...commitIdMutants,
+  ...openingMutants,
 ];

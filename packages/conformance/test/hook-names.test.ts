@@ -60,6 +60,14 @@ test.each([
   expect(await messageOf(id, await ofPlugin({ [hook]: never }))).toContain("the hook was called");
 });
 
+test("a plugin is asked for testing.outdate, which DUR-023 then calls", async () => {
+  const messageWith = async (hooks: Partial<PluginTesting>) =>
+    await messageOf("DUR-023", await ofPlugin(hooks));
+  expect(await messageWith({ truncate: never })).toContain("has no testing.outdate()");
+  expect(await messageWith({ outdate: never })).toContain("needs both testing.truncate()");
+  expect(await messageWith({ truncate: never, outdate: never })).toContain("the hook was called");
+});
+
 test.each([
   ["CORE-121", "parse() returns no endpoint"],
   ["CORE-114", "only pluginSubject() can add"],

@@ -3,6 +3,7 @@
 import type { Capabilities, ResourceFormat } from "@engenho/sdk";
 import { Fixtures } from "../checks/fixtures/fixtures.ts";
 import { restores, snapshots } from "../checks/fixtures/snapshot-capabilities.ts";
+import { pluginAccessOf } from "../subject/plugin-access.ts";
 import { sourceOf } from "../subject/subject-source.ts";
 import { allOf, anyOf, type Condition, condition, hookCondition } from "./applicability.ts";
 
@@ -37,6 +38,11 @@ export function hasHook(
     (_, subject) => subject[hook] !== undefined,
   );
 }
+
+export const comesFromPlugin: Condition = condition(
+  "the subject's `open` comes from a plugin",
+  (_, subject) => pluginAccessOf(subject) !== undefined,
+);
 
 /** A child process can load the subject. */
 export const hasSource: Condition = condition(

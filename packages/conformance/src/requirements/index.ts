@@ -29,6 +29,7 @@ import { compactionRequirements } from "./durability/compaction.ts";
 import { corruptionRequirements } from "./durability/corruption.ts";
 import { fileRequirements } from "./durability/files/index.ts";
 import { durabilityKilledRequirements } from "./durability/killed.ts";
+import { readOnlyRequirements } from "./durability/read-only.ts";
 import { recoveryRequirements } from "./durability/recovery.ts";
 import { durabilitySequenceRequirements } from "./durability/sequences.ts";
 import { durabilityStressRequirements } from "./durability/stress.ts";
@@ -77,6 +78,7 @@ export const requirements: readonly Requirement[] = [
   ...fileRequirements,
   ...recoveryRequirements,
   ...corruptionRequirements,
+  ...readOnlyRequirements,
   ...externalWriteRequirements,
   ...layoutRequirements,
   ...sizeRequirements,

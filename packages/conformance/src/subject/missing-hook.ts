@@ -11,6 +11,7 @@ export type Hook = Exclude<keyof Subject, "damage"> | `damage.${keyof Damage}`;
 const pluginCauses: Readonly<Partial<Record<Hook, string>>> = {
   crash: "its plugin has no testing.copy()",
   "damage.truncate": "its plugin has no testing.truncate()",
+  "damage.outdate": "its plugin has no testing.outdate()",
   compact: "its plugin has no testing.compact()",
   restart: "its plugin has no testing.restart()",
   manifest: "its plugin has no testing.manifest",
@@ -31,6 +32,8 @@ function causeOf(hook: Hook, subject: Subject): string | undefined {
       : "--exec cannot supply that hook";
   }
   if (pluginAccessOf(subject) === undefined) return undefined;
+  if (hook === "damage.outdate" && subject.damage === undefined)
+    return "its plugin needs both testing.truncate() and testing.outdate()";
   return pluginCauses[hook] ?? "only pluginSubject() can add that hook to a plugin";
 }
 

@@ -21,6 +21,9 @@ import (
 
 const pageBytes = 4_000_000
 
+// Raise layoutVersion when the files change, and migrate older stores in prepareLayout.
+const layoutVersion = "1"
+
 // entry is one stored resource. encoding/json converts Envelope to and from base64.
 type entry struct {
 	Kind      string `json:"kind"`
@@ -70,8 +73,26 @@ func (s *store) open(p params) (any, error) {
 	if syscall.Flock(int(s.lock.Fd()), syscall.LOCK_EX|syscall.LOCK_NB) != nil {
 		return nil, storeError{"locked", p.Address + " is open in another process"}
 	}
+	if err := s.prepareLayout(p.Create); err != nil {
+		return nil, err
+	}
 	capabilities := object{"durability": "process", "sharing": "exclusive"}
 	return object{"protocol": 1, "name": "go-files", "capabilities": capabilities}, nil
+}
+
+// prepareLayout refuses an unknown layout. A store without a version has version 1.
+func (s *store) prepareLayout(create bool) error {
+	path := filepath.Join(s.directory, "layout")
+	version, err := os.ReadFile(path)
+	switch {
+	case errors.Is(err, fs.ErrNotExist) && create:
+		return s.replace(path, []byte(layoutVersion))
+	case errors.Is(err, fs.ErrNotExist):
+		return nil
+	case err == nil && string(version) != layoutVersion:
+		return storeError{"unsupported", fmt.Sprintf("the store has layout %.20q: upgrade this program", version)}
+	}
+	return err
 }
 
 // path hashes the reference, because names such as "/a" are valid and must not leave the directory.
@@ -108,17 +129,21 @@ func (s *store) load(p params) (any, error) {
 	return object{"entries": entries, "damaged": damaged}, nil
 }
 
-// put renames a complete file into place, so that a crash leaves the old entry or the new one.
 func (s *store) put(p params) (any, error) {
 	data, err := json.Marshal(p.entry)
 	if err != nil {
 		return nil, err
 	}
+	return nil, s.replace(s.path(p.entry), data)
+}
+
+// replace renames a complete file into place, so that a crash leaves the old one or the new one.
+func (s *store) replace(path string, data []byte) error {
 	temporary := filepath.Join(s.directory, "write.tmp")
 	if err := os.WriteFile(temporary, data, 0o600); err != nil {
-		return nil, err
+		return err
 	}
-	return nil, os.Rename(temporary, s.path(p.entry))
+	return os.Rename(temporary, path)
 }
 
 func (s *store) remove(p params) (any, error) {

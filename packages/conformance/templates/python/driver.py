@@ -14,6 +14,7 @@ import sqlite3
 import sys
 
 PAGE_BYTES = 4_000_000
+LAYOUT_VERSION = 1  # Raise it when the table changes, and migrate older stores in prepare_layout.
 
 
 class StoreError(Exception):
@@ -41,11 +42,9 @@ class Store:
             self.db.executescript("""
                 PRAGMA locking_mode = EXCLUSIVE;
                 PRAGMA synchronous = OFF;
-                BEGIN EXCLUSIVE;
-                CREATE TABLE IF NOT EXISTS entries (
-                    kind TEXT, namespace TEXT, name TEXT, revision TEXT, envelope BLOB,
-                    PRIMARY KEY (kind, namespace, name));
-                COMMIT;""")
+                BEGIN EXCLUSIVE;""")
+            self.prepare_layout()
+            self.db.commit()
         except sqlite3.OperationalError as error:
             if error.sqlite_errorcode == sqlite3.SQLITE_BUSY:
                 raise StoreError("locked", f"{path} is open in another process") from error
@@ -55,6 +54,17 @@ class Store:
             "name": "python-sqlite",
             "capabilities": {"durability": "process", "sharing": "exclusive"},
         }
+
+    def prepare_layout(self):
+        (version,) = self.db.execute("PRAGMA user_version").fetchone()
+        if version == 0:  # A new store, or one without a version, which has version 1.
+            self.db.execute("""
+                CREATE TABLE IF NOT EXISTS entries (
+                    kind TEXT, namespace TEXT, name TEXT, revision TEXT, envelope BLOB,
+                    PRIMARY KEY (kind, namespace, name))""")
+            self.db.execute(f"PRAGMA user_version = {LAYOUT_VERSION}")
+        elif version != LAYOUT_VERSION:
+            raise StoreError("unsupported", f"the store has layout {version}: upgrade this program")
 
     def load(self, limit, after=None, **_):
         rows = self.db.execute(

@@ -13,7 +13,7 @@ import { sqlTesting } from "./testing.ts";
 
 /** The result of {@link createSqlPlugin}. */
 export interface SqlPlugin extends BackendPlugin {
-  /** Every hook but `restart`, which only the owner of the server can supply. */
+  /** The hooks that its stores need. Only the owner of the server can supply `restart`. */
   readonly testing: PluginTesting;
   /**
    * The SQL that creates the tables, for an administrator to run if the store's user may not.

@@ -15,6 +15,9 @@ export interface MyBackendOptions {
  * Opens the store. If opening fails, release every lock and connection before you throw. Stores
  * hold Secrets, so create files with mode 0o600 and directories with 0o700.
  *
+ * Once a store outlives its handle, write a layout version into each new one. Read it first in
+ * every open, and throw `unsupported` for a version that you do not know.
+ *
  * @example
  * await using store = await openMyBackend();
  * await store.apply("yaml", manifest);

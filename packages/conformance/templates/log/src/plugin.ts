@@ -33,6 +33,7 @@ export const plugin: BackendPlugin = {
         "UPDATE entries SET envelope = substr(envelope, 1, 20) WHERE key = ?",
         keyOf(ref),
       ),
+    outdate: (address) => run(address, "PRAGMA user_version = 999"),
   },
 };
 
