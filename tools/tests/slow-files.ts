@@ -113,6 +113,7 @@ const namesByFolder: Readonly<Record<string, readonly string[]>> = {
     "sweep",
     "traces",
     "unusual-backends",
+    "upgrades",
     "vitest-entry",
     "watchdog",
     "watches/check-watches",

@@ -2,6 +2,7 @@
 
 import { execFile } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, symlinkSync } from "node:fs";
+import { mkdtempDisposable } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Report } from "@engenho/conformance";
@@ -45,5 +46,24 @@ test.skipIf(server === undefined)(
     const report = JSON.parse(readFileSync(join(directory, "conformance.json"), "utf8")) as Report;
     const passed = report.subjects[0]?.requirements.filter(({ status }) => status === "passed");
     expect(passed?.map(({ id }) => id)).toEqual(expect.arrayContaining(onBrokenConnections));
+  },
+);
+
+test.skipIf(server === undefined)(
+  "`--previous` accepts an unchanged layout",
+  { timeout: 0 },
+  async () => {
+    await using directory = await mkdtempDisposable(join(tmpdir(), "etcd-log-example-"));
+    await using cluster = await startEtcd({ server: await findServer(etcd) });
+    const address = `${cluster.endpoints[0]?.replace("http", "etcd-log")}/shop`;
+    const plugin = join(example, "src/plugin.ts");
+    const plugins = [`--backend=etcd-log=${plugin}`, `--previous=${plugin}`];
+    const options = ["--quick", "--filter=/^DUR-03[1-5]/", "--timeout=120", "--workers=1"];
+    await expectToRun([address, ...plugins, ...options, "--report", directory.path], {
+      XDG_CACHE_HOME: directory.path,
+    });
+    const json = readFileSync(join(directory.path, "conformance.json"), "utf8");
+    const results = (JSON.parse(json) as Report).subjects[0]?.requirements;
+    expect(results?.map(({ status }) => status)).toEqual(Array(5).fill("passed"));
   },
 );

@@ -54,6 +54,15 @@ describe.skipIf(onPostgres.server === undefined)("on a real PostgreSQL", () => {
     });
   });
 
+  test("a release that keeps the SDK's tables passes the checks of an upgrade", async () => {
+    const previous = createSqlPlugin(spelledOut);
+    const subject = await pluginSubject(plugin, database.address, { previous });
+    const ids = ["DUR-031", "DUR-032", "DUR-034", "DUR-035"];
+    const options = { ids, quick: true, timeoutMs: 120_000 };
+    const { subjects } = await runSuite([subject], requirements, options);
+    expect(subjects[0]?.requirements).toMatchObject(ids.map((id) => ({ id, status: "passed" })));
+  });
+
   test("CONC-016 finds the lock that a statement with parameters keeps", async () => {
     const session = [...spelledOut.session, "SET idle_in_transaction_session_timeout = '1s'"];
     // A full run also sends half of each request, and reports whichever trial fails first.

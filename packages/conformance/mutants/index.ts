@@ -29,6 +29,7 @@ import { diskMutants } from "./durability/disk.ts";
 import { fileMutants } from "./durability/files.ts";
 import { openingMutants } from "./durability/opening.ts";
 import { durabilityMutants } from "./durability/persistence.ts";
+import { upgradeMutants } from "./durability/upgrades.ts";
 import { writeAheadLogMutants } from "./durability/write-ahead-log.ts";
 import { commitIdMutants } from "./external/commit-ids.ts";
 import { externalEdgeCaseMutants } from "./external/edge-cases.ts";
@@ -99,4 +100,5 @@ export const mutants: readonly Mutant[] = [
   ...pluginMutants,
   ...commitIdMutants,
   ...openingMutants,
+  ...upgradeMutants,
 ];

@@ -49,7 +49,7 @@ describe("exit status 2: the suite cannot run", () => {
     [
       "a subject with an unknown hook",
       ["test/fixtures/misspelt.ts"],
-      'unknown subject member "reOpen"; use one of name, open, reopen, openExisting, crash, cutPower, kill, fail, endpoint, disconnect, restart, compact, cleanup, outside, steps, damage, module, manifest, samples, maxHandles, knownFailures',
+      'unknown subject member "reOpen"; use one of name, open, reopen, openExisting, openPrevious, crash, cutPower, kill, fail, endpoint, disconnect, restart, compact, cleanup, outside, steps, damage, module, manifest, samples, maxHandles, knownFailures',
     ],
     [
       "a module that throws",

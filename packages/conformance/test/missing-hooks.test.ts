@@ -30,6 +30,7 @@ test("omits hooks that the subject has or that no selected requirement needs", (
 test("lists nothing for a subject with every hook", () => {
   const all: Partial<Subject> = {
     reopen: never,
+    openPrevious: never,
     crash: never,
     cutPower: never,
     outside: never,

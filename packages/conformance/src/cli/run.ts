@@ -25,6 +25,7 @@ import { type CheckSettings, resolveSettings } from "../stores/check-settings.ts
 import { startWatchdog } from "../stores/timing/watchdog.ts";
 import { CannotRunError } from "../subject/cannot-run-error.ts";
 import { errorLine } from "../subject/error-line.ts";
+import { redactCommand } from "../subject/program/command-secrets.ts";
 import { safeName } from "../subject/safe-text.ts";
 import type { Report } from "../verdict/report.ts";
 import { commandAsRun } from "./command-as-run.ts";
@@ -111,7 +112,9 @@ async function load(parsed: Arguments): Promise<Target[]> {
   // Start it first, because importing a subject already runs its code.
   startWatchdog(resolveSettings(parsed).timeoutMs);
   for (const text of parsed.subjects) refuseMistypedSubcommand(text);
-  const targets = await loadTargets(parsed.subjects, parsed.backends);
+  const targets = await loadTargets(parsed.subjects, parsed.backends, {
+    previous: parsed.previous,
+  });
   if (parsed.program !== undefined) targets.push(await loadProgramTarget(parsed.program));
   return targets;
 }
@@ -149,6 +152,7 @@ function commandOptions(parsed: Arguments): Pick<Report, "commandOptions"> {
   const { backends, knownFailures, knownFlaky, full, skip } = parsed;
   const words = [
     ...backends.flatMap((backend) => ["--backend", safeName(backend)]),
+    ...previousOption(parsed),
     ...givenOptions(parsed),
   ];
   if (full === false) words.push("--no-full");
@@ -158,6 +162,11 @@ function commandOptions(parsed: Arguments): Pick<Report, "commandOptions"> {
   const unskipped = new Set(selectRequirements(requirements, { skip }).map(({ id }) => id));
   for (const rule of waivableRules) if (!unskipped.has(rule)) words.push("--skip", rule);
   return words.length === 0 ? {} : { commandOptions: words };
+}
+
+function previousOption({ previous, program }: Arguments): string[] {
+  if (previous === undefined) return [];
+  return ["--previous", program === undefined ? safeName(previous) : redactCommand(previous)];
 }
 
 /** Selects the recorded failures, with the settings that found them unless others are given. */

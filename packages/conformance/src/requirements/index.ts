@@ -33,6 +33,7 @@ import { readOnlyRequirements } from "./durability/read-only.ts";
 import { recoveryRequirements } from "./durability/recovery.ts";
 import { durabilitySequenceRequirements } from "./durability/sequences.ts";
 import { durabilityStressRequirements } from "./durability/stress.ts";
+import { upgradeRequirements } from "./durability/upgrade/index.ts";
 import { outageRequirements } from "./external/outages.ts";
 import { rollbackRequirements } from "./external/rollback.ts";
 import { externalStressRequirements } from "./external/stress.ts";
@@ -79,6 +80,7 @@ export const requirements: readonly Requirement[] = [
   ...recoveryRequirements,
   ...corruptionRequirements,
   ...readOnlyRequirements,
+  ...upgradeRequirements,
   ...externalWriteRequirements,
   ...layoutRequirements,
   ...sizeRequirements,

@@ -26,6 +26,7 @@ export function isProgram(subject: Subject): boolean {
 
 /** Undefined if the author wrote the subject, and can add the hook under that name. */
 function causeOf(hook: Hook, subject: Subject): string | undefined {
+  if (hook === "openPrevious") return previousCause(subject);
   if (isProgram(subject)) {
     return hook === "crash"
       ? 'its program does not list "copy" in methods'
@@ -35,6 +36,12 @@ function causeOf(hook: Hook, subject: Subject): string | undefined {
   if (hook === "damage.outdate" && subject.damage === undefined)
     return "its plugin needs both testing.truncate() and testing.outdate()";
   return pluginCauses[hook] ?? "only pluginSubject() can add that hook to a plugin";
+}
+
+function previousCause(subject: Subject): string | undefined {
+  const source = sourceOf(subject);
+  if (source !== undefined && !("module" in source)) return "the run has no --previous";
+  return pluginAccessOf(subject) === undefined ? undefined : "pluginSubject() got no `previous`";
 }
 
 /** Says that the subject lacks the hook, and why. */

@@ -10,12 +10,16 @@ export interface ProgramSource {
   readonly exec: string;
   /** The value of `--address`. Without it, each store is a directory. */
   readonly template?: string | undefined;
+  /** The value of `--previous`: the command of the program's last release. */
+  readonly previous?: string | undefined;
 }
 
 export interface AddressSource {
   readonly address: string;
   /** The values of `--backend`. */
   readonly backends: readonly string[];
+  /** The value of `--previous`: the module of the plugin's last release. */
+  readonly previous?: string | undefined;
   /** Whether no crashes are tested, so that the plugin may be a driver program. */
   readonly allowsProgram?: boolean;
 }

@@ -104,6 +104,11 @@ export interface Subject {
    */
   openExisting?(context: StoreContext): Promise<StoreBackend>;
   /**
+   * Opens the store with the backend's last release, and creates it if it is missing. The suite
+   * then tests the upgrade from that release. `--previous` supplies it for a plugin or a program.
+   */
+  openPrevious?(context: StoreContext): Promise<StoreBackend>;
+  /**
    * Simulates a process crash: copies the store to `survivor`, which is empty, and opens the copy.
    * Finish the copy before the first `await`, as `copyDirectory` from `@engenho/sdk/files` does.
    * For a server, copy the data in one transaction instead, and do not set `steps`. To roll a

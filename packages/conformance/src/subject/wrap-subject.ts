@@ -37,6 +37,7 @@ export function wrapSubject(
   // A crash keeps unsynced data, so it does not test power loss.
   const cutPower = subject.cutPower === crash ? undefined : subject.cutPower;
   const { kill, disconnect, restart, cleanup, manifest, samples, knownFailures } = subject;
+  const { openPrevious } = subject;
   // Call the hooks as methods, because a subject may be a class instance.
   return {
     name,
@@ -44,6 +45,9 @@ export function wrapSubject(
     ...(reopen && { reopen: (context) => wrapped(reopen.call(subject, context)) }),
     ...(openExisting && {
       openExisting: (context) => wrapped(openExisting.call(subject, context)),
+    }),
+    ...(openPrevious && {
+      openPrevious: (context) => wrapped(openPrevious.call(subject, context)),
     }),
     ...(crash && { crash: (...contexts) => wrapped(crash.call(subject, ...contexts)) }),
     ...(cutPower && { cutPower: (...contexts) => wrapped(cutPower.call(subject, ...contexts)) }),

@@ -41,6 +41,10 @@ export const starts: readonly Start[] = [
     sources: { "src/plugin.ts": "four calls to etcd: replace them with your system's" },
     server: "//127.0.0.1/demo",
   },
-  { name: "log", purpose: "any other shared database with transactions", sources: driverSources },
+  {
+    name: "log",
+    purpose: "any other shared database with transactions",
+    sources: { ...driverSources, "src/layout.ts": "the layout version, and later its migrations" },
+  },
   { name: "map", purpose: "a system that only one process uses at a time", sources: driverSources },
 ];

@@ -33,6 +33,8 @@ const followsSystem = ({ externalWrites }: Capabilities): boolean => externalWri
 
 export const connectionHook: string = "endpoint or disconnect()";
 
+export const previousHook: string = "openPrevious()";
+
 const powerHook: MissingHook = {
   name: "cutPower",
   hook: "cutPower() that differs from crash()",
@@ -85,6 +87,12 @@ const candidates: readonly Candidate[] = [
     hook: "manifest",
     untested: "format conversion, envelopes and list order for the declared kinds",
     members: { manifest: { write: () => "", read: () => undefined } },
+  },
+  {
+    name: "openPrevious",
+    hook: previousHook,
+    untested: "an upgrade from the last release",
+    members: { openPrevious: placeholder },
   },
   {
     name: "steps",

@@ -87,19 +87,23 @@ export async function programSubject(source: ProgramSource): Promise<Subject> {
       "--exec pauses and kills process groups, which Windows lacks: run it in WSL or a container",
     );
   }
-  const command = splitCommand(exec);
-  if (!command?.[0]) throw new CannotRunError("--exec needs a command, with every quote closed");
+  const command = commandOf("--exec", exec);
   if (template?.includes("{store}") === false) {
     throw new CannotRunError(
       "--address must contain {store}, which the suite replaces with the name of each test store",
     );
   }
   if (template !== undefined) protectAddress(template);
-  protectCommand(command);
   // The SDK shortens what a program prints, and must know the secrets before that.
   protectEnvironment(environment);
   const programs = new Programs(command, template);
   const methods = template === undefined ? new Set<string>() : await probeMethods(programs);
+  const previous =
+    source.previous === undefined
+      ? undefined
+      : new Programs(commandOf("--previous", source.previous), template);
+  // A mistyped command must stop the run, and not only skip some checks.
+  if (previous !== undefined) await probeMethods(previous);
 
   const open = async ({ directory }: StoreContext): Promise<StoreBackend> => {
     const program = await programs.start(directory);
@@ -123,17 +127,27 @@ export async function programSubject(source: ProgramSource): Promise<Subject> {
     await (running === undefined ? programs.use(directory, copy) : copy(running));
     return await open(survivor);
   };
+  const cleanup = async ({ directory }: StoreContext): Promise<void> => {
+    const destroy = (program: RunningProgram): Promise<void> => program.request("destroy", {});
+    try {
+      await programs.use(directory, destroy);
+    } catch (error) {
+      // The new version may refuse a store of the previous one.
+      if (previous === undefined || !BackendError.is(error, "unsupported")) throw error;
+      await previous.use(directory, destroy);
+    }
+  };
 
   const subject: Subject = {
     name: nameOf(command),
     open,
     reopen: open,
+    ...(previous !== undefined && {
+      openPrevious: async ({ directory }) => (await previous.start(directory)).openBackend(),
+    }),
     ...(template === undefined && { crash: copyFiles }),
     ...(methods.has("copy") && { crash: copyOnServer }),
-    ...(methods.has("destroy") && {
-      cleanup: ({ directory }) =>
-        programs.use(directory, (program) => program.request("destroy", {})),
-    }),
+    ...(methods.has("destroy") && { cleanup }),
     kill: ({ directory }) => killGroups(programs.groupsIn(directory)),
     async fail({ directory }) {
       const running = programs.runningIn(directory);
@@ -147,6 +161,13 @@ export async function programSubject(source: ProgramSource): Promise<Subject> {
   };
   rememberSource(subject, source);
   return subject;
+}
+
+function commandOf(option: string, text: string): readonly string[] {
+  const command = splitCommand(text);
+  if (!command?.[0]) throw new CannotRunError(`${option} needs a command, with every quote closed`);
+  protectCommand(command);
+  return command;
 }
 
 /** Ends before the first flag, because any flag may have a secret, as `-p` may. */

@@ -3,10 +3,8 @@
 import { existsSync, writeFileSync } from "node:fs";
 import { DatabaseSync } from "node:sqlite";
 import { BackendError, createBackend, type StoreBackend } from "@engenho/sdk";
-import { createMyBackendDriver, tables } from "./driver.ts";
-
-/** Raise it when the tables change, and migrate older stores in `prepareLayout`. */
-const layoutVersion = 1;
+import { createMyBackendDriver } from "./driver.ts";
+import { prepareLayout } from "./layout.ts";
 
 /** Add what your system needs, such as a URL or a client. */
 export interface MyBackendOptions {
@@ -24,14 +22,15 @@ export interface MyBackendOptions {
 export async function openMyBackend(options: MyBackendOptions): Promise<StoreBackend> {
   const { location, readOnly = false, defaultNamespace } = options;
   const create = options.create !== false && !readOnly;
-  if (!create && !existsSync(location)) throw noStore();
+  if (!create && !existsSync(location))
+    throw new BackendError("not_found", "the store does not exist: check the address");
   // Stores hold Secrets, and SQLite would let every user read a new file.
   if (!existsSync(location)) writeFileSync(location, "", { flag: "a", mode: 0o600 });
   const db = new DatabaseSync(location, { timeout: 10_000 });
   try {
     // Unlike a read-only connection, this one can still roll back a crashed transaction.
     if (readOnly) db.exec("PRAGMA query_only = ON");
-    prepareLayout(db, create);
+    prepareLayout(db, { create, readOnly });
   } catch (error) {
     db.close();
     throw error;
@@ -43,26 +42,4 @@ export async function openMyBackend(options: MyBackendOptions): Promise<StoreBac
     // Gives all servers on one store the same resource versions.
     positions: { of: (revision) => BigInt(revision.slice(0, revision.indexOf("-"))) },
   });
-}
-
-function prepareLayout(db: DatabaseSync, create: boolean): void {
-  if (create && storedVersion(db) === 0) {
-    db.exec("BEGIN IMMEDIATE");
-    // Another process may have been faster.
-    if (storedVersion(db) === 0) db.exec(`${tables}; PRAGMA user_version = ${layoutVersion}`);
-    db.exec("COMMIT");
-  }
-  // A store without a version has version 1.
-  const version = storedVersion(db) || 1;
-  if (version !== layoutVersion)
-    throw new BackendError("unsupported", `the store has layout ${version}: upgrade this plugin`);
-  if (!db.prepare("SELECT 1 FROM sqlite_schema WHERE name = 'entries'").get()) throw noStore();
-}
-
-function storedVersion(db: DatabaseSync): number {
-  return Number(db.prepare("PRAGMA user_version").get()?.["user_version"]);
-}
-
-function noStore(): BackendError {
-  return new BackendError("not_found", "the store does not exist: check the address");
 }

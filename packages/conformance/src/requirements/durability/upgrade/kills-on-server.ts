@@ -1,0 +1,74 @@
+/** Kills the first open of a store that the suite cannot put back. Each kill takes a store. */
+
+import { wait } from "../../../checks/scenarios/pause.ts";
+import { isQuick } from "../../../stores/check-settings.ts";
+import type { Context } from "../../../stores/context.ts";
+import { startOpener } from "../../../stores/kill/opener.ts";
+import type { Fault } from "../../../stores/relay/fault.ts";
+import { type AimingRelay, aiming } from "../../../stores/relay/relay.ts";
+import { assertRecovers } from "./after-kill.ts";
+import { fillOldStore, type OldStore } from "./old-store.ts";
+
+/** Few, because a migration may make several requests for each. */
+const filling = { count: 3 };
+
+const heldRequest: Fault = { direction: "request", arrives: "nothing", ending: "hold" };
+
+/** Kills the process before one of its requests reaches the server. */
+export async function killAtRequests(context: Context): Promise<void> {
+  const requests = await killAfterRequests(context, Infinity);
+  if (requests === 0)
+    context.skip("the store names an endpoint, but open() did not connect to the relay");
+  const kills = Math.min(requests - 1, killLimit(context));
+  for (let kill = 1; kill <= kills; kill++)
+    await killAfterRequests(context, Math.ceil((kill * (requests - 1)) / kills));
+  if (kills < requests - 1)
+    context.noteSize(`killed the upgrade after ${kills} of its ${requests} requests`);
+}
+
+/** For a store that shows the suite neither its files nor its requests. */
+export async function killAtIntervals(context: Context): Promise<void> {
+  const durationMs = await killAfterDelay(context, undefined);
+  const kills = Math.ceil(killLimit(context) / 2);
+  for (let kill = 1; kill <= kills; kill++)
+    await killAfterDelay(context, (kill * durationMs) / (kills + 1));
+  context.note(`killed the upgrade at ${kills} moments, which can miss a short step`);
+}
+
+function killLimit({ size, full }: Context): number {
+  if (isQuick(size)) return 8;
+  return full ? 120 : 40;
+}
+
+/** Returns the number of requests that the open has made. */
+async function killAfterRequests(context: Context, count: number): Promise<number> {
+  const old = await fillOldStore(context, filling);
+  const relay = aiming(old.store.relay) as AimingRelay;
+  const opener = await startOpener(old.store);
+  const holding = relay.aim(heldRequest, count);
+  await Promise.race([opener.open({ host: relay.host, port: relay.port }), holding]);
+  const requests = relay.messages.request;
+  await opener.kill();
+  relay.cut();
+  await relay.release();
+  await recover(context, old, `after ${Math.min(count, requests)} of its requests`);
+  return requests;
+}
+
+/** Without a delay, waits for the open. Returns how long the process has run. */
+async function killAfterDelay(context: Context, delayMs: number | undefined): Promise<number> {
+  const old = await fillOldStore(context, filling);
+  const opener = await startOpener(old.store);
+  const start = performance.now();
+  const opening = opener.open(undefined);
+  await (delayMs === undefined ? opening : wait(delayMs));
+  const durationMs = performance.now() - start;
+  await opener.kill();
+  await recover(context, old, delayMs === undefined ? "right after its open" : "during its open");
+  return durationMs;
+}
+
+async function recover(context: Context, old: OldStore, moment: string): Promise<void> {
+  await assertRecovers(context, old, `the upgrade was killed ${moment}`);
+  await old.store.discard();
+}
