@@ -55,7 +55,7 @@ export async function fillOldStore(
   });
 }
 
-/** Creates a store with the previous version. Its errors skip the check: nobody can fix them. */
+/** Creates a store with the previous version. Its errors skip the check, as it cannot change. */
 export async function withPrevious<T>(
   context: Context,
   fill: (store: Store) => Promise<T>,
