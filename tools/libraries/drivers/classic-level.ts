@@ -1,5 +1,6 @@
 /** An exclusive store on LevelDB, with atomic restores. */
 
+import { globSync } from "node:fs";
 import { BackendError, createBackend, type Driver, StoreFailedError } from "@engenho/sdk";
 import { ClassicLevel } from "classic-level";
 import { embeddedSubject } from "./embedded-subject.ts";
@@ -13,7 +14,9 @@ const openHere = new Set<string>();
 async function openDatabase(directory: string): Promise<Database> {
   if (openHere.has(directory)) throw locked();
   openHere.add(directory);
-  const db: Database = new ClassicLevel(directory, { valueEncoding: "buffer" });
+  // Without its file CURRENT, LevelDB would start a new database and remove these files.
+  const createIfMissing = globSync("*.{ldb,log}", { cwd: directory }).length === 0;
+  const db: Database = new ClassicLevel(directory, { valueEncoding: "buffer", createIfMissing });
   try {
     await db.open();
     db.once("closed", () => openHere.delete(directory));

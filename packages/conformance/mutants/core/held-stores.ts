@@ -1,6 +1,7 @@
 /** Locks that fail only when a second process meets them. */
 
 import type { Mutant } from "../mutant.ts";
+import { earlyFile } from "../subjects/early-file.ts";
 import { logFile } from "../subjects/log-file.ts";
 
 export const heldStoreMutants: readonly Mutant[] = [
@@ -24,6 +25,43 @@ export const heldStoreMutants: readonly Mutant[] = [
     breaks: ["CORE-017"],
     says: /^a second process took over a lock that looked old, and its holder still wrote/,
     make: logFile("takes-over-old-lock"),
+  },
+  {
+    id: "lock-file-taken-over-when-old",
+    title:
+      "lets native code take over a lock whose file is old, although its holder goes on writing",
+    breaks: ["CORE-017"],
+    says: /^a second process took over a lock that looked old, and its holder still wrote/,
+    make: logFile("takes-over-old-file"),
+  },
+  {
+    id: "lock-in-two-synchronous-steps",
+    title: "looks for its lock file and then writes it, without an await between the two",
+    breaks: ["CORE-017"],
+    says: /^two processes wrote to the exclusive store: take the lock in one atomic step/,
+    make: logFile("locks-in-two-steps"),
+  },
+  {
+    id: "lock-removed-when-stale",
+    title: "removes a dead process's lock file, which another process may just have replaced",
+    breaks: ["CORE-017"],
+    says: /^two processes wrote to the exclusive store: two processes can both find a lock file stale/,
+    make: logFile("removes-stale-lock"),
+  },
+  {
+    id: "lock-after-read",
+    title: "reads its file before it takes the lock",
+    breaks: ["CORE-017"],
+    says: /^an open lost what another process had written: take the lock before you read .* \(a second/,
+    make: logFile("reads-before-lock"),
+  },
+  {
+    id: "lock-after-creation",
+    title:
+      "creates its file before it takes the lock, over one that another process has just filled",
+    breaks: ["CORE-017"],
+    says: /^an open lost what another process had written: .* \(in a new store/,
+    make: earlyFile,
   },
   {
     id: "lock-of-other-process-not-mapped",

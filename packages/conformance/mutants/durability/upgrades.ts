@@ -7,7 +7,7 @@ import { remoteSubject } from "../subjects/remote/subject.ts";
 import { twoLayouts } from "../subjects/two-layouts.ts";
 
 /** Each of these first checks that a plain upgrade keeps the resources. */
-const laterChecks = ["DUR-032", "DUR-033", "DUR-034"];
+const laterChecks = ["DUR-032", "DUR-033", "DUR-034", "DUR-036", "DUR-037"];
 
 export const upgradeMutants: readonly Mutant[] = [
   {
@@ -50,7 +50,7 @@ export const upgradeMutants: readonly Mutant[] = [
     id: "upgrade-migrates-again",
     title: "repeats its migration in every open, over newer writes",
     breaks: ["DUR-031"],
-    mayFail: ["DUR-034"],
+    mayFail: ["DUR-034", "DUR-037"],
     says: /after an upgrade, writes and a reopen/,
     make: twoLayouts("migrates-again"),
   },
@@ -96,6 +96,29 @@ export const upgradeMutants: readonly Mutant[] = [
     breaks: ["DUR-035"],
     says: /was open during the upgrade: 1 of 5 resources are missing/,
     make: copiesSharedStore,
+  },
+  {
+    id: "upgrade-changes-lock",
+    title: "takes another lock than its previous release",
+    breaks: ["DUR-036"],
+    says: /both versions then wrote to it: take the previous version's lock too/,
+    make: twoLayouts("changes-lock"),
+  },
+  {
+    id: "upgrade-migrates-before-lock",
+    title: "migrates a store that its previous release still holds",
+    breaks: ["DUR-036"],
+    mayFail: ["DUR-037", "CORE-017"],
+    says: /^take the lock before you migrate: .* 1 of 4 resources are missing/,
+    make: twoLayouts("migrates-before-lock"),
+  },
+  {
+    id: "upgrade-decides-before-lock",
+    title:
+      "finds the old layout, takes the lock, and migrates although another process has done so",
+    breaks: ["DUR-037"],
+    says: /^read the layout version and migrate under one lock: .* resources are missing/,
+    make: twoLayouts("reads-before-lock"),
   },
 ];
 

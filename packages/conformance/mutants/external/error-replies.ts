@@ -8,6 +8,8 @@ import { remote } from "../subjects/remote/subject.ts";
 
 const overHttp = { hasEndpoint: true, usesHttp: true };
 
+const partBytes = 5 * 2 ** 20;
+
 /** Replaces the error of a 503, and no other. */
 function onErrorReply<T>(reached: Reached, instead: () => T): (error: unknown) => T {
   return (error) => {
@@ -30,6 +32,28 @@ export const errorReplyMutants: readonly Mutant[] = [
           inner.create(key, bytes, signal).catch(onErrorReply(reached, () => true)),
         ),
       overHttp,
+    ),
+  },
+  {
+    id: "error-reply-drops-part",
+    title: "completes an upload of over 5 MiB although the server has refused one of its parts",
+    breaks: ["CONC-014"],
+    says: /a replace of over 5 MiB/,
+    make: remote(
+      (inner, { api, prefix }, reached) => ({
+        async commit(transaction) {
+          const [row] = transaction.puts;
+          if (row === undefined || row.envelope.length <= partBytes)
+            return await inner.commit(transaction);
+          // This request stands for the upload of the second part.
+          const envelope = await api.range(`${prefix}~`, "", 1).then(
+            () => row.envelope,
+            onErrorReply(reached, () => row.envelope.subarray(0, partBytes)),
+          );
+          return await inner.commit({ ...transaction, puts: [{ ...row, envelope }] });
+        },
+      }),
+      { ...overHttp, maxBodyBytes: 12_000_000 },
     ),
   },
   {

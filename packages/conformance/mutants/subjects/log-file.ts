@@ -21,6 +21,10 @@ export type LogBug =
   | "none"
   | LockBug
   | `rewrites-in-place-on-${Occasion}`
+  | "reads-before-lock"
+  | "starts-over-without-index"
+  | "skips-save-without-marker"
+  | "empties-after-failed-restore"
   | "removes-before-rename"
   | "appends-to-torn-line"
   | "ignores-short-append"
@@ -61,9 +65,14 @@ export function logFile(bug: LogBug): (reached: Reached) => Subject {
 export async function openLog(directory: string, bug: LogBug): Promise<StoreBackend> {
   fs.mkdirSync(join(directory, bug), { recursive: true });
   const path = join(directory, bug, "data.log");
+  const early = bug === "reads-before-lock" ? readLines(path, bug) : undefined;
   const unlock = await lockLog(path, bug);
   try {
-    return await openLocked(path, bug, unlock);
+    if (bug === "starts-over-without-index" && !fs.existsSync(`${path}.index`)) {
+      fs.rmSync(path, { force: true });
+      fs.writeFileSync(`${path}.index`, "data.log");
+    }
+    return await openLocked(path, bug, early ?? readLines(path, bug), unlock);
   } catch (error) {
     await unlock();
     throw error;
@@ -73,6 +82,7 @@ export async function openLog(directory: string, bug: LogBug): Promise<StoreBack
 async function openLocked(
   path: string,
   bug: LogBug,
+  lines: readonly Line[],
   unlock: () => Promise<void>,
 ): Promise<StoreBackend> {
   const openMark = join(dirname(path), "open");
@@ -108,6 +118,7 @@ async function openLocked(
   };
   const append = async (line: Line): Promise<void> => {
     const text = `${JSON.stringify(line)}\n`;
+    if (bug === "skips-save-without-marker" && !canMark(`${path}.saving`)) return;
     if (bug === "ignores-short-append") writeOnce(path, "a", text);
     else appendWhole(text);
     remember(line);
@@ -117,7 +128,7 @@ async function openLocked(
     if (bug !== "keeps-failed-append") idleTimer = setTimeout(() => compact("idle"), 100);
   };
 
-  for (const line of readLines(path, bug)) remember(line);
+  for (const line of lines) remember(line);
   compact(fs.existsSync(openMark) ? "recovery" : "open");
   fs.writeFileSync(openMark, "");
   const driver: Driver = {
@@ -145,6 +156,14 @@ async function openLocked(
     name: "log-file",
     capabilities: { durability: "process", sharing: "exclusive" },
   });
+  if (bug === "empties-after-failed-restore")
+    return wrapBackend(backend, {
+      restore: (snapshot, options) =>
+        backend.restore(snapshot, options).catch((error: unknown) => {
+          if (appendError !== undefined) live.clear();
+          throw error;
+        }),
+    });
   if (bug !== "ignores-failed-restore") return backend;
   return wrapBackend(backend, {
     restore: (snapshot, options) =>
@@ -152,6 +171,17 @@ async function openLocked(
         if (appendError === undefined) throw error;
       }),
   });
+}
+
+/** Takes any error for a sign that another save is running. */
+function canMark(path: string): boolean {
+  try {
+    fs.closeSync(fs.openSync(path, "w"));
+    fs.rmSync(path);
+    return true;
+  } catch {
+    return false;
+  }
 }
 
 /** One system call, which may take only some of the bytes. */

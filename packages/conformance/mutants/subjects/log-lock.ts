@@ -8,12 +8,15 @@ import { once } from "node:events";
 import fs from "node:fs";
 import { createServer, type Server } from "node:net";
 import { setImmediate as nextTurn } from "node:timers/promises";
-import { BackendError } from "@engenho/sdk";
+import { locked, lockInTwoSteps, lockUnlessStale } from "./pid-file.ts";
 
 export type LockBug =
   | "locks-one-process"
   | "loses-lock-to-own-open"
   | "takes-over-old-lock"
+  | "takes-over-old-file"
+  | "locks-in-two-steps"
+  | "removes-stale-lock"
   | "throws-raw-lock-error"
   | "recovers-before-lock";
 
@@ -27,6 +30,8 @@ const expiryMs = 600_000;
  * @param bug Any but a {@link LockBug} is ignored.
  */
 export async function lockLog(path: string, bug: string): Promise<() => Promise<void>> {
+  if (bug === "locks-in-two-steps") return lockInTwoSteps(`${path}.pid`);
+  if (bug === "removes-stale-lock") return lockUnlessStale(`${path}.pid`);
   const holder = held.get(path);
   if (holder !== undefined) {
     // As with a POSIX lock, when the refused open closes its descriptor.
@@ -36,9 +41,12 @@ export async function lockLog(path: string, bug: string): Promise<() => Promise<
   const log = fs.statSync(path, { throwIfNoEntry: false });
   const server = createServer();
   held.set(path, server);
+  const isOldAt = (now: number): boolean => log !== undefined && now - log.mtimeMs > expiryMs;
   const skipsLock =
     bug === "locks-one-process" ||
-    (bug === "takes-over-old-lock" && log !== undefined && Date.now() - log.mtimeMs > expiryMs);
+    (bug === "takes-over-old-lock" && isOldAt(Date.now())) ||
+    // Native code does not ask `Date` for the time.
+    (bug === "takes-over-old-file" && isOldAt(performance.timeOrigin + performance.now()));
   try {
     if (!skipsLock) await once(server.listen(`\0engenho-${hash("sha256", path)}`), "listening");
   } catch (error) {
@@ -50,8 +58,4 @@ export async function lockLog(path: string, bug: string): Promise<() => Promise<
     await new Promise((resolve) => server.close(resolve));
     held.delete(path);
   };
-}
-
-function locked(): BackendError {
-  return new BackendError("locked", "the store is already open", { verb: "open" });
 }

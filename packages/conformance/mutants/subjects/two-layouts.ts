@@ -30,7 +30,10 @@ export type UpgradeBug =
   | "recounts-revisions"
   | "records-version-first"
   | "removes-old-file-first"
-  | "hides-version";
+  | "hides-version"
+  | "changes-lock"
+  | "migrates-before-lock"
+  | "reads-before-lock";
 
 interface Row {
   readonly ref: ResourceRef;
@@ -94,20 +97,25 @@ class Files {
 
 async function openFirst(directory: string, bug: UpgradeBug): Promise<StoreBackend> {
   const files = new Files(directory, bug);
-  if (files.has("version")) throw new BackendError("unsupported", "the store has a newer layout");
-  const tables = files.read("first") ?? { counter: 0, rows: [] };
-  return await openTables(files, tables, () => files.write("first", tables));
+  return await openTables(files, files.root, "first", () => {
+    if (files.has("version")) throw new BackendError("unsupported", "the store has a newer layout");
+  });
 }
 
 async function openSecond(directory: string, bug: UpgradeBug): Promise<StoreBackend> {
   const files = new Files(directory, bug);
   const versionFile = bug === "hides-version" ? "layout" : "version";
-  const old = files.read("first");
-  const isDue = !files.has(versionFile) || bug === "migrates-again";
-  if (old !== undefined && isDue) migrate(files, bug, old, versionFile);
-  if (!files.has(versionFile)) files.write(versionFile, 2);
-  const tables = files.read("second") ?? { counter: 0, rows: [] };
-  return await openTables(files, tables, () => files.write("second", tables));
+  const readOld = (): Tables | undefined =>
+    !files.has(versionFile) || bug === "migrates-again" ? files.read("first") : undefined;
+  const early = bug === "reads-before-lock" ? readOld() : undefined;
+  const upgrade = (): void => {
+    const old = early ?? readOld();
+    if (old !== undefined) migrate(files, bug, old, versionFile);
+    if (!files.has(versionFile)) files.write(versionFile, 2);
+  };
+  if (bug === "migrates-before-lock") upgrade();
+  const lock = bug === "changes-lock" ? join(files.root, "second") : files.root;
+  return await openTables(files, lock, "second", upgrade);
 }
 
 function migrate(files: Files, bug: UpgradeBug, old: Tables, versionFile: string): void {
@@ -134,12 +142,29 @@ function migrateRow(row: Row, bug: UpgradeBug): Row {
   return { ...row, base64: Buffer.from(text, "latin1").toString("base64") };
 }
 
+/** @param prepare Runs under the lock, before the file is read. */
 async function openTables(
-  { root }: Files,
+  files: Files,
+  lock: string,
+  file: string,
+  prepare: () => void,
+): Promise<StoreBackend> {
+  const unlock = await lockLog(lock, "none");
+  try {
+    prepare();
+    const tables = files.read(file) ?? { counter: 0, rows: [] };
+    return await backendOf(tables, () => files.write(file, tables), unlock);
+  } catch (error) {
+    await unlock();
+    throw error;
+  }
+}
+
+async function backendOf(
   tables: Tables,
   save: () => void,
+  unlock: () => Promise<void>,
 ): Promise<StoreBackend> {
-  const unlock = await lockLog(root, "none");
   const rows = new Map(tables.rows.map((row) => [referenceKey(row.ref), row]));
   let saving: Promise<void> | undefined;
   // Concurrent writes share one save.

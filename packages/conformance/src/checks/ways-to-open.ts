@@ -51,3 +51,8 @@ export function withOptions(subject: Subject, command: Command): string {
   if (pluginAccessOf(subject) === undefined) return "";
   return ` with { create: ${create}, readOnly: ${readOnly} }`;
 }
+
+/** Whether the subject's `reopen` creates a store that does not exist. */
+export function reopenCreates({ open, reopen, openExisting }: Subject): boolean {
+  return open === reopen || openExisting !== undefined;
+}

@@ -36,6 +36,8 @@ export interface RemoteOptions {
   readonly defaultNamespace?: string;
   /** The SDK's option of that name. A short one makes a stream that stalls quick to find. */
   readonly feedTimeoutMs?: number;
+  /** The declared limit. Default: that of other mutants. */
+  readonly maxBodyBytes?: number;
   /** Opens a backend on the handle in another way than with the plain driver. */
   readonly backendOf?: (handle: Handle) => Promise<StoreBackend>;
 }
@@ -59,6 +61,7 @@ export function remoteSubject(
     hasSync = true,
     feedTimeoutMs = 10_000,
     defaultNamespace,
+    maxBodyBytes = bodyLimit.maxBodyBytes,
     backendOf,
   }: RemoteOptions = {},
   bug: RemoteBug = () => ({}),
@@ -98,7 +101,7 @@ export function remoteSubject(
     if (backendOf !== undefined) return await backendOf(handle);
     if (isExclusive) await parts.lock();
     const sharing = isExclusive ? "exclusive" : "shared";
-    const capabilities = { ...bodyLimit, durability: "process", sharing } as const;
+    const capabilities = { maxBodyBytes, durability: "process", sharing } as const;
     const { sync, ...driver } = driverOf(handle);
     return await createBackend(
       { ...driver, ...(hasSync && sync && { sync }) },

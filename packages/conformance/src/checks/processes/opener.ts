@@ -1,13 +1,29 @@
-/** The suite's side of a second process on an exclusive store. */
+/** The suite's side of a second process that opens a store. */
 
 import type { Child, ChildStarter } from "../../stores/children/start-child.ts";
 import { withResultTimeout } from "../../stores/timing/result-timeout.ts";
 import { fail } from "../assertions.ts";
-import type { OpenerReply, OpenerStep } from "./opener-messages.ts";
+import type { OpenerReply, OpenerStep, StepFailure } from "./opener-messages.ts";
+
+/** How a step has ended. */
+interface StepEnd {
+  readonly failure?: StepFailure | undefined;
+  /** Set if the process ended first. */
+  readonly ending?: string;
+}
+
+/** Gets the name of the last file call, when an open has paused. */
+type PauseListener = (lastCall: string) => void;
 
 export interface Opener {
+  /** It never rejects, and has no time limit. */
+  send(step: OpenerStep, onPause?: PauseListener): Promise<StepEnd>;
   /** Returns the step's failure, if any. Fails the check if the process ends or hangs. */
-  attempt(step: OpenerStep, situation: string): Promise<OpenerReply["failure"]>;
+  attempt(
+    step: OpenerStep,
+    situation: string,
+    onPause?: PauseListener,
+  ): Promise<StepFailure | undefined>;
   /** Like `attempt`, but also fails the check if the step rejects. */
   run(step: OpenerStep, situation: string): Promise<void>;
   kill(): Promise<void>;
@@ -19,15 +35,28 @@ export async function startOpener(store: ChildStarter): Promise<Opener> {
   const child: Child<OpenerStep> = await store.startChild(entry, {
     onReply: (reply: OpenerReply) => onReply(reply),
   });
+  const ended = child.ended.then(({ description }): StepEnd => ({ ending: description }));
 
-  async function attempt(step: OpenerStep, situation: string): Promise<OpenerReply["failure"]> {
-    const answered = new Promise<OpenerReply>((resolve) => (onReply = resolve));
+  function send(step: OpenerStep, onPause?: PauseListener): Promise<StepEnd> {
+    const settled = Promise.withResolvers<StepEnd>();
+    onReply = (reply) => {
+      if (reply.type === "paused") onPause?.(reply.lastCall);
+      else settled.resolve({ failure: reply.failure });
+    };
     child.send(step);
+    return Promise.race([settled.promise, ended]);
+  }
+
+  async function attempt(
+    step: OpenerStep,
+    situation: string,
+    onPause?: PauseListener,
+  ): Promise<StepFailure | undefined> {
     const what = `${situation}, ${step.do} in a second process`;
-    const settled = Promise.race([answered, child.ended]);
-    const result = await withResultTimeout(settled, `${what} did not settle`, 0.7);
-    if ("description" in result) fail(`${what} failed: ${result.description}`);
-    return result.failure;
+    const sending = send(step, onPause);
+    const { failure, ending } = await withResultTimeout(sending, `${what} did not settle`, 0.7);
+    if (ending !== undefined) fail(`${what} failed: ${ending}`);
+    return failure;
   }
 
   async function run(step: OpenerStep, situation: string): Promise<void> {
@@ -36,5 +65,5 @@ export async function startOpener(store: ChildStarter): Promise<Opener> {
       fail(`${situation}, ${step.do} in a second process rejected with ${failure.error}`);
   }
 
-  return { attempt, run, kill: () => child.stop() };
+  return { send, attempt, run, kill: () => child.stop() };
 }

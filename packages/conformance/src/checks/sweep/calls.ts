@@ -8,17 +8,22 @@ import {
   type WriteOptions,
 } from "@engenho/sdk";
 import { assert, assertEqual } from "../assertions.ts";
+import { Fixtures } from "../fixtures/fixtures.ts";
 import { maxBodyBytesOf } from "../fixtures/kind-capabilities.ts";
 import { longestValue } from "../fixtures/large-manifests.ts";
 import { snapshotEntry } from "../fixtures/snapshot-entry.ts";
 import { mapConcurrently } from "../map-concurrently.ts";
+import type { Context } from "../../stores/context.ts";
 import { settleWithin, timedOut } from "../../stores/timing/deadline.ts";
 import { readSnapshot } from "../read-snapshot.ts";
 import type { Value, Values } from "./possible-state.ts";
 import type { TrackedStore } from "./tracked-store.ts";
 
-/** `large` data needs several messages, or several packets of one. */
-export type Size = "small" | "large";
+/**
+ * `large` data needs several messages, or several packets of one. Clients of object stores upload a
+ * `multipart` body in several requests.
+ */
+export type Size = "small" | "large" | "multipart";
 
 /** One kind of call. */
 export interface Call {
@@ -43,6 +48,9 @@ const bothSizes: readonly Size[] = ["small", "large"];
 
 /** More than a socket delivers at once. */
 const largeBytes = 80_000;
+
+/** More than the 5 MiB of S3's smallest part. */
+const multipartBytes = 5_500_000;
 
 /** More than the smallest common page or batch. */
 const manyResources = 110;
@@ -93,7 +101,7 @@ export const create: Call = {
 export const replace: Call = {
   text: "a replace",
   type: "write",
-  sizes: bothSizes,
+  sizes: [...bothSizes, "multipart"],
   async prepare(store, size) {
     const target = store.nextTarget();
     const { revision } = await store.write(target, "old");
@@ -244,6 +252,16 @@ export const reconnect: Call = {
   },
 };
 
+/** Whether the backend promises to take a body of the size `multipart`. */
+export function takesMultipart({ capabilities, subject }: Context): boolean {
+  const { kind } = new Fixtures(capabilities, subject);
+  const limit = Math.min(
+    maxBodyBytesOf(capabilities, kind),
+    capabilities.assuredBodyBytes ?? Infinity,
+  );
+  return limit > 2 * multipartBytes;
+}
+
 /** Whether a call only consists of other writes, as a restore does that is not atomic. */
 export function repeatsWrites(call: Call, capabilities: Capabilities): boolean {
   return call === restore && capabilities.restore !== "atomic";
@@ -303,6 +321,7 @@ function numbered(prefix: string, length: number): string[] {
 /** The length of each of `count` values that together have this size. */
 function valueLength(store: TrackedStore, size: Size, count: number): number {
   if (size === "small") return 0;
+  if (size === "multipart") return multipartBytes;
   const limit = Math.min(largeBytes, maxBodyBytesOf(store.capabilities, store.fixtures.kind));
   // Leave room for the label and for a longer name.
   const longest = longestValue(store.backend, "a", limit) - 128;

@@ -62,6 +62,7 @@ export function planTrials(options: PlanOptions): Trial[] {
     faults.flatMap((fault) => aim(random.pick(disturbancesOf(call, fault)), 1));
 
   if (extent === "disconnect") return atEachMessage([lostReply]);
+  if (size === "multipart") return atEachMessage([lostRequest]);
   const faults = everyFault(random);
   if (extent === "quick") {
     const some = random.some(faults, quickFaults);
@@ -87,9 +88,10 @@ export function planErrorReplies(options: PlanOptions): Trial[] {
   if (size === "large" && extent !== "full") return [];
   const refused: Disturbance = { ...lostRequest, ending: "error reply" };
   // To a call that only reads, it makes no difference whether the server got the request.
-  const faults: Disturbance[] = onlyReads(call)
-    ? [refused]
-    : [refused, { ...refused, direction: "reply" }];
+  const faults: Disturbance[] =
+    onlyReads(call) || size === "multipart"
+      ? [refused]
+      : [refused, { ...refused, direction: "reply" }];
   const most = Math.max(mostMessages[extent], leastErrorReplies);
   const byNumber = faults.flatMap((fault) =>
     someMessages(messages[fault.direction], most, random).map((message) => ({
@@ -99,7 +101,7 @@ export function planErrorReplies(options: PlanOptions): Trial[] {
       message,
     })),
   );
-  if (receivesData(call)) return byNumber;
+  if (receivesData(call) || size === "multipart") return byNumber;
   // Polls shift the numbers from one trial to the next, so those trials can all miss the write.
   const byMethod = faults.map((fault) => ({ ...fault, skipsReads: true, call, size, message: 0 }));
   return [...byNumber, ...byMethod];

@@ -5,7 +5,7 @@ import type { Context } from "../../stores/context.ts";
 import { unblockedNow } from "../../stores/timing/blocked-time.ts";
 import { recoveryTimeoutMs } from "../../stores/timing/result-timeout.ts";
 import { Random } from "../scenarios/random.ts";
-import { type Call, firstOpen, repeatsWrites, type Size } from "./calls.ts";
+import { type Call, firstOpen, repeatsWrites, type Size, takesMultipart } from "./calls.ts";
 import { inLanes } from "./lanes.ts";
 import {
   type Extent,
@@ -29,13 +29,17 @@ export async function sweep(context: Context, calls: readonly Call[]): Promise<v
   const extent = extentOf(context);
   const jobs = calls
     .flatMap((call) => call.sizes.map((size) => ({ call, size })))
-    .filter(({ size }) => size === "small" || !isQuick(context.size));
+    .filter(({ size }) => size === "small" || !isQuick(context.size))
+    .filter(
+      ({ size }) => size !== "multipart" || (extent !== "disconnect" && takesMultipart(context)),
+    );
   let strikes = 0;
   let usesHttp = false;
   await inLanes(context, jobs, async ({ call, size }, lane) => {
     const runPlan = async (run: (trial: Trial) => Promise<TrialResult>): Promise<void> => {
       const { messages, isHttp } = await run(counting(call, size));
       usesHttp ||= isHttp;
+      if (size === "multipart" && !isHttp) return;
       const random = new Random(lane.seed);
       const isRepetition = repeatsWrites(call, context.capabilities);
       const takesLock = call.type === "open" && context.capabilities.sharing === "exclusive";

@@ -69,7 +69,7 @@ export async function runTrial(store: TrackedStore, trial: Trial): Promise<Trial
   const prepared = await trial.call.prepare(store, trial.size);
   if (relay !== undefined) await untilQuiet(relay);
   const fault = describeFault(trial, relay !== undefined);
-  const data = trial.size === "large" ? " with much data" : "";
+  const data = { small: "", large: " with much data", multipart: " of over 5 MiB" }[trial.size];
   store.situation = `during ${trial.call.text}${data}, ${fault}`;
   if (trial.message !== Infinity) store.instance.recordFault(fault);
 

@@ -6,18 +6,20 @@
 import { BackendError, type StoreBackend } from "@engenho/sdk";
 import { rejection, violate } from "../../checks/assertions.ts";
 import { applyNamed } from "../../checks/fixtures/apply-manifests.ts";
-import { fixturesOf } from "../../checks/fixtures/fixtures.ts";
 import { restores, snapshots } from "../../checks/fixtures/snapshot-capabilities.ts";
+import { missingWrite } from "../../checks/missing-write.ts";
 import { type Opener, startOpener } from "../../checks/processes/opener.ts";
 import { wait } from "../../checks/scenarios/pause.ts";
 import { isWaived } from "../../checks/waived-rules.ts";
 import { isChildRemedy } from "../../stores/children/start-child.ts";
 import type { Context, Store } from "../../stores/context.ts";
+import { backdateFiles } from "../../stores/files/image.ts";
 import { currentScope } from "../../stores/leaks/requirement-scope.ts";
 import { ExcusedTimeout } from "../../stores/skip-signal.ts";
 import { errorLine } from "../../subject/error-line.ts";
 import { pluginAccessOf } from "../../subject/plugin-access.ts";
 import { sourceOf } from "../../subject/subject-source.ts";
+import { overtakeOpens } from "./overtaken-opens.ts";
 
 /** Longer than any lock's expiry. */
 const lockAgeMs = 24 * 60 * 60 * 1_000;
@@ -48,6 +50,7 @@ export async function meetHeldStore(context: Context): Promise<void> {
   if (child === undefined)
     return context.note("the lock was tested in one process, because no other sees its stores");
   await holdHere(context, child);
+  await overtakeOpens(context, child);
   await holdThere(context, store, child);
 }
 
@@ -104,6 +107,8 @@ async function holdHere(context: Context, child: Opener): Promise<void> {
 async function assertOldLockHolds(store: Store, child: Opener): Promise<void> {
   const { directory } = store.hookContext();
   const situation = "while the store's lock looked a day old";
+  // Native code and driver programs read the real clock.
+  backdateFiles(store.place(), lockAgeMs);
   // A server may refuse such a clock with any error.
   const step = { do: "open", directory, clockAheadMs: lockAgeMs } as const;
   if ((await child.attempt(step, situation)) !== undefined) return;
@@ -191,20 +196,10 @@ async function lossAfterKill(store: Store): Promise<string | undefined> {
   if (isWaived("DUR-001") || isWaived("DUR-002")) return undefined;
   for (let waits = 0; waits < releaseWaits.count; waits++) {
     const failure = await rejection(store.reopen());
-    if (failure === undefined) return await missingWrite(store.backend);
+    if (failure === undefined) return await missingWrite(store.backend, written);
     if (!BackendError.is(failure.value, "locked"))
       return `the store failed to open with ${errorLine(failure.value)}`;
     await wait(releaseWaits.eachMs);
-  }
-  return undefined;
-}
-
-async function missingWrite(backend: StoreBackend): Promise<string | undefined> {
-  const fixtures = fixturesOf(backend);
-  for (const name of written) {
-    const failure = await rejection(backend.get(fixtures.ref(name), fixtures.format));
-    if (failure !== undefined)
-      return `the get of an acknowledged write failed with ${errorLine(failure.value)}`;
   }
   return undefined;
 }

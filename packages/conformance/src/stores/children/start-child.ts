@@ -11,7 +11,7 @@ export interface ChildOptions<Reply> {
   /** Gets each reply. A reply also counts as progress of the check. */
   readonly onReply: (reply: Reply) => void;
   /** No file can grow beyond this many bytes, rounded down to blocks of 512. Not on Windows. */
-  readonly fileSizeLimit?: number;
+  readonly fileSizeLimit?: number | undefined;
   /** A command that gets Node's command line as its last arguments, and keeps its descriptors. */
   readonly wrapper?: readonly string[];
   /** If the child ends by itself, the processes that its subject has started are not killed. */

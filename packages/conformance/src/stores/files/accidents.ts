@@ -1,7 +1,4 @@
-/**
- * What full disks, interrupted copies, power failures and wrong owners do to a file. A missing file
- * is not among them: without it, even SQLite and LevelDB cannot tell a store from a new one.
- */
+/** What full disks, interrupted copies, power failures and wrong owners do to a file. */
 
 import type { ImageEntry } from "./image.ts";
 

@@ -7,6 +7,7 @@ import { fs, runtime } from "../../runtime/current.ts";
 import {
   type Call,
   copyInSteps,
+  createInSteps,
   removeInSteps,
   type Wrapper,
   writeFileInSteps,
@@ -24,7 +25,11 @@ export interface FileCall {
 /** Runs before the call. If it returns an error, the call fails with that. */
 type Listener = (call: FileCall) => Error | void;
 
+/** Calls that only look at a directory, as the first step of a lock may. */
+const probes = ["exists", "access", "stat", "lstat", "readdir"];
+
 const names = [
+  ...probes,
   "open",
   "readFile",
   "writeFile",
@@ -45,10 +50,49 @@ const names = [
 ];
 
 let listener: Listener | undefined;
+let endListener: ((name: string) => void) | undefined;
 
 /** The listener's own file calls are not reported. */
 export function onFileCall(given: Listener): void {
   listener = given;
+}
+
+/** Runs after each call, before its caller learns the result. Its own calls are not reported. */
+export function afterFileCall(given: ((name: string) => void) | undefined): void {
+  endListener = given;
+}
+
+function notifyEnd(name: string): void {
+  const current = endListener;
+  endListener = undefined;
+  try {
+    current?.(name);
+  } finally {
+    endListener = current;
+  }
+}
+
+type Style = "sync" | "callback" | "promise" | "handle";
+
+function reportingEnd(call: Call, name: string, style: Style): Call {
+  const report = (): void => notifyEnd(name);
+  return (args) => {
+    if (style === "promise" || style === "handle")
+      return (call(args) as Promise<unknown>).finally(report);
+    const callback = args.at(-1);
+    if (style === "callback" && typeof callback === "function") {
+      const reportFirst = (...results: unknown[]): void => {
+        report();
+        callback(...results);
+      };
+      return call([...args.slice(0, -1), reportFirst]);
+    }
+    try {
+      return call(args);
+    } finally {
+      report();
+    }
+  };
 }
 
 function notify(name: string, args: readonly unknown[]): Error | void {
@@ -62,6 +106,7 @@ function notify(name: string, args: readonly unknown[]): Error | void {
 }
 
 function describe(name: string, [first, second, third]: readonly unknown[]): FileCall {
+  if (probes.includes(name)) return { name, path: undefined, flags: "r", mode: undefined };
   if (name === "open") {
     const flags = typeof second === "string" || typeof second === "number" ? second : "r";
     return { name, path: pathOf(first), flags, mode: third };
@@ -83,11 +128,7 @@ function pathOf(file: unknown): string | undefined {
   return typeof file === "string" ? file : undefined;
 }
 
-function wrap(
-  owner: object,
-  style: "sync" | "callback" | "promise" | "handle",
-  inSteps: Readonly<Record<string, Wrapper>> = {},
-): void {
+function wrap(owner: object, style: Style, inSteps: Readonly<Record<string, Wrapper>> = {}): void {
   for (const name of names) {
     const key = style === "sync" ? `${name}Sync` : name;
     const original = Reflect.get(owner, key) as ((...args: unknown[]) => unknown) | undefined;
@@ -97,7 +138,8 @@ function wrap(
     const wrapped = new Proxy(original, {
       apply(target, self, args: unknown[]) {
         const error = notify(name, style === "handle" ? [] : args);
-        const call: Call = (given) => Reflect.apply(target, self, given);
+        const plain: Call = (given) => Reflect.apply(target, self, given);
+        const call = endListener === undefined ? plain : reportingEnd(plain, name, style);
         if (error === undefined) return split === undefined ? call(args) : split(call, args);
         if (style === "sync") throw error;
         if (style === "callback") return process.nextTick(args.at(-1) as () => void, error);
@@ -110,7 +152,7 @@ function wrap(
 
 /** Call it before other modules load, because they may keep the functions that they find. */
 export async function interceptFileCalls(): Promise<void> {
-  wrap(fs, "sync", { rm: removeInSteps });
+  wrap(fs, "sync", { rm: removeInSteps, writeFile: createInSteps });
   wrap(fs, "callback", { writeFile: writeFileInSteps, cp: copyInSteps });
   wrap(fs.promises, "promise", { cp: copyInSteps });
   syncBuiltinESMExports();

@@ -4,6 +4,7 @@ import {
   type BigIntStats,
   chmodSync,
   lstatSync,
+  lutimesSync,
   mkdirSync,
   readdirSync,
   readFileSync,
@@ -86,6 +87,18 @@ export function writeImage({ directory, mark }: StorePlace, image: Image): void 
       // The half keeps the microsecond from being rounded down.
       const seconds = (Number(mtimeNs / 1_000n) + 0.5) / 1e6;
       utimesSync(path, seconds, seconds);
+    }
+  }
+}
+
+/** Opens no file, so the store may be open: a POSIX lock would end with any descriptor. */
+export function backdateFiles(place: StorePlace, milliseconds: number): void {
+  const time = new Date(Date.now() - milliseconds);
+  for (const name of listFiles(place).keys()) {
+    try {
+      lutimesSync(join(place.directory, name), time, time);
+    } catch {
+      // The store has removed the file meanwhile, or the file is its server's.
     }
   }
 }

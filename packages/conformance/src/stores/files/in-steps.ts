@@ -15,6 +15,12 @@ export function isContent(data: unknown): boolean {
   return typeof data === "string" || ArrayBuffer.isView(data);
 }
 
+/** Whether an `open` with these flags creates a missing file. */
+export function mayCreate(flags: unknown): boolean {
+  if (typeof flags === "number") return (flags & fs.constants.O_CREAT) !== 0;
+  return typeof flags === "string" && /[aw]/.test(flags);
+}
+
 /** For the callback form, which is native. That of `appendFile` calls it too. */
 export function writeFileInSteps(call: Call, args: readonly unknown[]): unknown {
   const [path, data, options] = args.slice(0, -1);
@@ -28,6 +34,19 @@ export function writeFileInSteps(call: Call, args: readonly unknown[]): unknown 
       fs.close(descriptor, (closeError) => callback(error ?? closeError));
     return call([descriptor, data, options, close]);
   });
+}
+
+/** For the synchronous form, if it must create its file, as it does for a lock. */
+export function createInSteps(call: Call, args: readonly unknown[]): unknown {
+  const [path, data, options] = args;
+  const { flag = "w", mode } = (options ?? {}) as Exclude<WriteFileOptions, string | null>;
+  if (typeof path === "number" || !isContent(data) || !/x/.test(flag)) return call(args);
+  const descriptor = fs.openSync(path as PathLike, flag, mode);
+  try {
+    return call([descriptor, data, options]);
+  } finally {
+    fs.closeSync(descriptor);
+  }
 }
 
 /** For the asynchronous forms. Node copies a directory natively unless there is a filter. */

@@ -7,7 +7,7 @@ import fs from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
 import { setTimeout as sleep } from "node:timers/promises";
 import { currentScope, runOutsideScopes } from "../leaks/requirement-scope.ts";
-import { type Call, isContent, type Wrapper, writeFileInSteps } from "./in-steps.ts";
+import { type Call, isContent, mayCreate, type Wrapper, writeFileInSteps } from "./in-steps.ts";
 
 /** More turns of the event loop than reading a file takes, however long each of them is. */
 const delayTurns = 10;
@@ -75,11 +75,6 @@ async function resolveLater(call: Call, args: readonly unknown[]): Promise<unkno
   const handle = await call(args);
   if (mayCreate(args[1])) await delay();
   return handle;
-}
-
-function mayCreate(flags: unknown): boolean {
-  if (typeof flags === "number") return (flags & fs.constants.O_CREAT) !== 0;
-  return typeof flags === "string" && /[aw]/.test(flags);
 }
 
 /** `writeFile` creates the file before it asks an iterable for the data. */

@@ -18,6 +18,8 @@ export interface WavesJob {
   readonly withRoom?: readonly ScriptCall[] | undefined;
   /** How long to repeat those calls, because an engine may notice the room only later. */
   readonly patienceMs: number;
+  /** Whether each call of `node:fs` that would create a file fails, once the store is open. */
+  readonly refusesNewFiles?: boolean;
 }
 
 /** What followed the first refusal of a job with `withRoom`. */
@@ -46,7 +48,7 @@ export interface WavesResult {
 export async function writeUnderLimit(
   store: Store,
   job: WavesJob,
-  fileSizeLimit: number,
+  fileSizeLimit: number | undefined,
 ): Promise<WavesResult | undefined> {
   const acknowledged = new Set<number>();
   const rejected = new Set<number>();
@@ -76,7 +78,7 @@ export async function writeUnderLimit(
 
 async function start(
   store: Store,
-  fileSizeLimit: number,
+  fileSizeLimit: number | undefined,
   onReply: (reply: WavesReply) => void,
 ): Promise<Child<WavesJob> | undefined> {
   const entry = new URL("./waves-child.ts", import.meta.url);

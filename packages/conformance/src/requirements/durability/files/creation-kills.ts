@@ -1,6 +1,7 @@
 /** Part of DUR-026: a kill at each change of the files while a store is first created. */
 
 import { fail, warn } from "../../../checks/assertions.ts";
+import { reopenCreates } from "../../../checks/ways-to-open.ts";
 import type { Context, Store } from "../../../stores/context.ts";
 import type { KillImage } from "../../../stores/files/messages.ts";
 import type { StoreProcess } from "../../../stores/files/store-process.ts";
@@ -13,9 +14,7 @@ import { lossOfWrite, visitsOf } from "./visits.ts";
  * write and then lose it. Only children open it, because an engine may crash on such files.
  */
 export async function halfCreatedStoresKeepWrites(context: Context, store: Store): Promise<void> {
-  const { open, reopen, openExisting } = context.subject;
-  const reopenCreates = open === reopen || openExisting !== undefined;
-  if (!reopenCreates) return;
+  if (!reopenCreates(context.subject)) return;
   await store.replaceFiles(new Map(), "as before the store was created");
   await store.inChildProcess(async (child) => {
     const imagesPerChange = context.full ? 4 : 1;

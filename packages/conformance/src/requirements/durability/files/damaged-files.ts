@@ -1,4 +1,4 @@
-/** DUR-027: what a store does when one of its files is damaged. */
+/** DUR-027: what a store does when one of its files is damaged or missing. */
 
 import { fail } from "../../../checks/assertions.ts";
 import { isQuick } from "../../../stores/check-settings.ts";
@@ -42,7 +42,7 @@ export async function damageIsNotMadeWorse(context: Context): Promise<void> {
       for (const accident of isShort ? accidents.slice(0, 3) : accidents) {
         if (isLog && accident.hitsStart) continue;
         const what = withoutMark(store, `${path} ${accident.text}`);
-        const damaged: File = [path, { ...entry, ...accident.apply(entry.bytes) }];
+        const damaged = withFile(image, [path, { ...entry, ...accident.apply(entry.bytes) }]);
         const { isAccepted, violation, lostWrite } = await trials.run(damaged, what);
         if (violation !== undefined) fail(`after ${what} in a closed store, ${violation}`);
         if (accident !== cutInHalf) continue;
@@ -54,7 +54,40 @@ export async function damageIsNotMadeWorse(context: Context): Promise<void> {
           );
       }
     }
+    if (isShort) return;
+    for (const [path] of smallFiles(image).slice(0, context.full ? 32 : 12)) {
+      const what = withoutMark(store, `${path} was removed`);
+      const { violation } = await trials.run(withoutFile(image, path), what);
+      if (violation !== undefined) fail(`after ${what} from a closed store, ${violation}`);
+    }
   });
+}
+
+/** The files of a store after an accident. */
+interface Damaged {
+  readonly image: Image;
+  readonly path: string;
+  /** A store that shows this share of its resources may do with its files as it likes. */
+  readonly leastShare: number;
+}
+
+function withFile(image: Image, file: File): Damaged {
+  return { image: new Map([...image, file]), path: file[0], leastShare: leastKept };
+}
+
+/** A store cannot know that a file is missing, so any resource that it still shows excuses it. */
+function withoutFile(image: Image, path: string): Damaged {
+  const rest = new Map(image);
+  rest.delete(path);
+  return { image: rest, path, leastShare: Number.MIN_VALUE };
+}
+
+/** Such as an index. Without its main file, no engine can tell a store from a new one. */
+function smallFiles(image: Image): File[] {
+  const totalBytes = filesOf(image).reduce((sum, [, { bytes }]) => sum + bytes.length, 0);
+  const empty = [...image].filter(([, { type, bytes }]) => type === "file" && bytes.length === 0);
+  const small = distinctFiles(image).filter(([, { bytes }]) => bytes.length < totalBytes / 4);
+  return [...empty.slice(0, 3), ...small.toReversed()];
 }
 
 class Trials {
@@ -75,13 +108,13 @@ class Trials {
     this.#writing = writing;
   }
 
-  async run(file: File, what: string): Promise<Outcome> {
+  async run(damaged: Damaged, what: string): Promise<Outcome> {
     if (!this.#isProcessSound) await this.#renewProcess();
-    const outcome = await this.#openDamaged(file, what);
+    const outcome = await this.#openDamaged(damaged, what);
     if ((outcome.violation ?? outcome.lostWrite) === undefined) return outcome;
     // A failure must not depend on what earlier cases left in the process.
     await this.#child.stop();
-    return await this.#openDamaged(file, what);
+    return await this.#openDamaged(damaged, what);
   }
 
   async #renewProcess(): Promise<void> {
@@ -100,10 +133,9 @@ class Trials {
     throw new ExcusedTimeout(message, "the store may depend on more than its files");
   }
 
-  async #openDamaged(file: File, what: string): Promise<Outcome> {
-    const { store, state, image } = this.#filled;
-    const damaged = new Map([...image, file]);
-    await store.replaceFiles(damaged, what);
+  async #openDamaged(damaged: Damaged, what: string): Promise<Outcome> {
+    const { store, state } = this.#filled;
+    await store.replaceFiles(damaged.image, what);
     let isAccepted = false;
     let hasWritten = false;
     let lostWrite: string | undefined;
@@ -115,8 +147,8 @@ class Trials {
       this.#isProcessSound = error === undefined;
       isAccepted ||= names !== undefined;
       const kept = names?.filter((name) => state.has(name)).length;
-      if (kept !== undefined && kept >= leastKept * state.size) continue;
-      const destroyed = destroyedFile(damaged, file[0], readImage(store.place()));
+      if (kept !== undefined && kept >= damaged.leastShare * state.size) continue;
+      const destroyed = destroyedFile(damaged.image, damaged.path, readImage(store.place()));
       // A store that refused and changed nothing would only refuse again.
       if (kept === undefined && destroyed === undefined) break;
       if (kept === undefined || destroyed === undefined) continue;

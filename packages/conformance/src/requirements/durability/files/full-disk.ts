@@ -35,7 +35,8 @@ const briefPatienceMs = 2_000;
 
 /** What a child process writes, and how large its files may grow. */
 interface Plan {
-  readonly limit: number;
+  /** Without a limit, the disk refuses new files instead, once the store is open. */
+  readonly limit: number | undefined;
   readonly waves: readonly (readonly OwnWrite[])[];
   /** The writes that follow the first refusal, once the limit is lifted. */
   readonly withRoom?: readonly OwnWrite[];
@@ -64,7 +65,8 @@ export async function fullDiskLosesNothing(context: Context): Promise<void> {
   if ((reached.length === 0 || hasLargeFile) && (await reachesLimit(tight))) reached.push(tight);
   if (reached[0] === undefined) context.notApplicable(noLimitReached);
   await checkWritesWithRoom(context, filled, reached[0]);
-  // This comes last, because it may leave half a restore behind.
+  if (!isQuick(context.size))
+    await checkPlan(context, filled, { limit: undefined, waves: wavesOf(context, roomy) });
   if (restores(context.capabilities)) await checkRestore(context, filled, reached[0]);
 }
 
@@ -80,7 +82,6 @@ async function checkWritesWithRoom(
   if (result?.room?.isLifted !== true) context.note(`${untested}: ${whyNoRoom(result?.room)}`);
 }
 
-/** Judges only a restore that resolves. Any other may have ended halfway. */
 async function checkRestore(context: Context, filled: FilledStore, limit: number): Promise<void> {
   const { store, state } = filled;
   // These writes did not fit one by one.
@@ -88,11 +89,31 @@ async function checkRestore(context: Context, filled: FilledStore, limit: number
   const snapshot = snapshotOf(store.backend, restored);
   const job: WavesJob = { waves: [[{ verb: "restore", snapshot }]], patienceMs: 0 };
   const result = await runJob(filled, job, limit);
-  if (result?.acknowledged.has(0) !== true) return;
+  if (result === undefined) return;
 
-  const when = `a restore resolved while no file could grow beyond ${limit} bytes, as on a full disk`;
-  const loss = lossIn(await stateAfterChild(context, store, when), restored);
+  const hasResolved = result.acknowledged.has(0);
+  const when = `a restore ${hasResolved ? "resolved" : "failed"} ${situationOf({ limit })}`;
+  const found = await stateAfterChild(context, store, when);
+  const loss = lossIn(found, hasResolved ? restored : halfRestored(found, state, restored));
   if (loss !== undefined) fail(`${when}: after a reopen, ${loss}`);
+}
+
+/** The state before a restore, with those of its changes that were found. */
+function halfRestored(found: State, before: State, restored: State): State {
+  const expected = new Map(before);
+  for (const name of new Set([...before.keys(), ...restored.keys()])) {
+    const value = restored.get(name);
+    if (found.get(name) !== value) continue;
+    if (value === undefined) expected.delete(name);
+    else expected.set(name, value);
+  }
+  return expected;
+}
+
+function situationOf({ limit }: Pick<Plan, "limit">): string {
+  return limit === undefined
+    ? "while node:fs could create no file, as on a disk without free inodes"
+    : `while no file could grow beyond ${limit} bytes, as on a full disk`;
 }
 
 export async function writesResumeWithRoom(context: Context): Promise<void> {
@@ -137,7 +158,12 @@ async function runPlan(
 ): Promise<WavesResult | undefined> {
   const callsOf = (writes: readonly OwnWrite[]): ScriptCall[] =>
     writes.map((write) => callOf(filled.store.backend, write));
-  const job = { waves: waves.map(callsOf), withRoom: withRoom && callsOf(withRoom), patienceMs };
+  const job: WavesJob = {
+    waves: waves.map(callsOf),
+    withRoom: withRoom && callsOf(withRoom),
+    patienceMs,
+    refusesNewFiles: limit === undefined,
+  };
   return await runJob(filled, job, limit);
 }
 
@@ -145,7 +171,7 @@ async function runPlan(
 async function runJob(
   { store, image }: FilledStore,
   job: WavesJob,
-  limit: number,
+  limit: number | undefined,
 ): Promise<WavesResult | undefined> {
   await store.replaceFiles(image, "as before the child process");
   // This keeps the calls that filled the store out of the trace of a failure.
@@ -165,7 +191,7 @@ async function checkPlan(
 
   const sign = result.refusal === undefined ? "no call failed" : result.refusal;
   const sequel = result.room?.isLifted ? ", wrote on when there was room, and was killed" : "";
-  const when = `a process wrote while no file could grow beyond ${plan.limit} bytes, as on a full disk${sequel}`;
+  const when = `a process wrote ${situationOf(plan)}${sequel}`;
   const found = await stateAfterChild(context, store, when);
   const writes = [...plan.waves.flat(), ...(plan.withRoom ?? [])];
   // A write that was not acknowledged may have happened.

@@ -32,9 +32,9 @@ export const fileRequirements: readonly Requirement[] = inSection("corruption", 
   durabilityMust({
     id: "DUR-027",
     title:
-      "If a damaged file costs a store more than three quarters of its resources, the store either reports an error each time it is opened and listed, or keeps what is left of its files. A write that it accepts after dropping the torn end of a file survives a reopen.",
+      "If a damaged file costs a store more than three quarters of its resources, or a small missing file costs it all of them, the store either reports an error each time it is opened and listed, or keeps what is left of its files. A write that it accepts after dropping the torn end of a file survives a reopen.",
     why: "A store that takes a damaged file for a new store overwrites data that could have been recovered, and its clients see no error.",
-    fix: "Start empty only if the file does not exist (ENOENT). If it cannot be read or parsed, refuse to open. Check whether your library hides such errors. Cut off exactly the torn record before you append to a log.",
+    fix: "Start empty only if no file of the store holds data. If one cannot be read or parsed, or an index is missing, refuse to open. Check whether your library hides such errors. Cut off exactly the torn record before you append to a log.",
     cost: "slow",
     reliesOn: ["CORE-100"],
     appliesTo: mayHaveFiles,
@@ -43,7 +43,7 @@ export const fileRequirements: readonly Requirement[] = inSection("corruption", 
   durabilityMust({
     id: "DUR-028",
     title:
-      "After the disk has refused writes or cut them short, a store opens with every acknowledged write, including those made once there was room again. An apply or delete that failed has happened completely or not at all. A restore that resolved is complete.",
+      "After the disk has refused writes or new files, or has cut writes short, a store opens with every acknowledged write, including those made once there was room again. An apply or delete that failed has happened completely or not at all. A restore that resolved is complete, and one that failed has left each resource old or new.",
     why: "Disks and quotas fill up. A store that takes a short write for a whole one replaces good data with half a file.",
     fix: "Let every error of a write or a restore reach the caller. `write` may take fewer bytes than it was given, so use `writeFile`, or `replaceFile` from `@engenho/sdk/files`. Rename a file into place only when it is complete, and cut a failed append off again. If you cannot, as with LevelDB, throw `StoreFailedError` after a failed write, so that no write lands behind it.",
     cost: "slow",

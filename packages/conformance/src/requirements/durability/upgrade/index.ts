@@ -1,4 +1,4 @@
-/** DUR-031 to DUR-035: a store that the backend's last release has written. */
+/** DUR-031 to DUR-037: a store that the backend's last release has written. */
 
 import { withOwnStores } from "../../../stores/context.ts";
 import { allOf, hookCondition } from "../../applicability.ts";
@@ -9,6 +9,7 @@ import { killedUpgradesLoseNothing } from "./kills.ts";
 import { previousReadsOrRefuses, runningPreviousLosesNothing } from "./previous-version.ts";
 import { upgradesKeepResources } from "./resources.ts";
 import { upgradesKeepRevisionsApart } from "./revisions.ts";
+import { heldStoresAreNotUpgraded, racingUpgradesLoseNothing } from "./second-process.ts";
 
 const hasPrevious = allOf(
   hookCondition(
@@ -74,5 +75,27 @@ export const upgradeRequirements: readonly Requirement[] = inSection("upgrades",
     reliesOn: ["DUR-031"],
     appliesTo: allOf(hasPrevious, declares("sharing", "shared")),
     check: withOwnStores(runningPreviousLosesNothing),
+  }),
+  durabilityMust({
+    id: "DUR-036",
+    title:
+      "While the previous version holds an `exclusive` store, the new one does not write beside it, and its open loses none of the holder's writes.",
+    why: "A new server often starts before the old one has stopped.",
+    fix: "Take the lock before you migrate. If the lock itself changes, take the previous version's lock too.",
+    reliesOn: ["CORE-017", "DUR-031"],
+    appliesTo: allOf(hasPrevious, hasSource, declares("sharing", "exclusive")),
+    check: withOwnStores(heldStoresAreNotUpgraded),
+  }),
+  durabilityMust({
+    id: "DUR-037",
+    title:
+      "If two processes of the new version open a store of the previous one at once, it keeps every resource, and every write that either acknowledges.",
+    why: "Replicas start together. A second migration would put the old data over what the first replica has written since.",
+    fix: "Take a lock, or start a transaction that has one, and only then read the layout version and migrate.",
+    cost: "slow",
+    handles: 3,
+    reliesOn: ["CORE-017", "DUR-031"],
+    appliesTo: allOf(hasPrevious, hasSource),
+    check: withOwnStores(racingUpgradesLoseNothing),
   }),
 ]);

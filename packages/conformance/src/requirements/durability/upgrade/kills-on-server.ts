@@ -1,11 +1,13 @@
 /** Kills the first open of a store that the suite cannot put back. Each kill takes a store. */
 
+import type { TcpEndpoint } from "@engenho/sdk";
+import { startOpener } from "../../../checks/processes/opener.ts";
 import { wait } from "../../../checks/scenarios/pause.ts";
 import { isQuick } from "../../../stores/check-settings.ts";
-import type { Context } from "../../../stores/context.ts";
-import { startOpener } from "../../../stores/kill/opener.ts";
+import type { Context, Store } from "../../../stores/context.ts";
 import type { Fault } from "../../../stores/relay/fault.ts";
 import { type AimingRelay, aiming } from "../../../stores/relay/relay.ts";
+import { ExcusedTimeout } from "../../../stores/skip-signal.ts";
 import { assertRecovers } from "./after-kill.ts";
 import { fillOldStore, type OldStore } from "./old-store.ts";
 
@@ -44,7 +46,7 @@ function killLimit({ size, full }: Context): number {
 async function killAfterRequests(context: Context, count: number): Promise<number> {
   const old = await fillOldStore(context, filling);
   const relay = aiming(old.store.relay) as AimingRelay;
-  const opener = await startOpener(old.store);
+  const opener = await startVictim(old.store);
   const holding = relay.aim(heldRequest, count);
   await Promise.race([opener.open({ host: relay.host, port: relay.port }), holding]);
   const requests = relay.messages.request;
@@ -58,7 +60,7 @@ async function killAfterRequests(context: Context, count: number): Promise<numbe
 /** Without a delay, waits for the open. Returns how long the process has run. */
 async function killAfterDelay(context: Context, delayMs: number | undefined): Promise<number> {
   const old = await fillOldStore(context, filling);
-  const opener = await startOpener(old.store);
+  const opener = await startVictim(old.store);
   const start = performance.now();
   const opening = opener.open(undefined);
   await (delayMs === undefined ? opening : wait(delayMs));
@@ -71,4 +73,34 @@ async function killAfterDelay(context: Context, delayMs: number | undefined): Pr
 async function recover(context: Context, old: OldStore, moment: string): Promise<void> {
   await assertRecovers(context, old, `the upgrade was killed ${moment}`);
   await old.store.discard();
+}
+
+/** A process that only opens the store. */
+interface Victim {
+  /** Resolves when the open has settled, or the process has ended. */
+  open(endpoint: TcpEndpoint | undefined): Promise<void>;
+  /** The check is inconclusive if the open had failed. */
+  kill(): Promise<void>;
+}
+
+async function startVictim(store: Store): Promise<Victim> {
+  const opener = await startOpener(store);
+  const { directory } = store.hookContext();
+  let error: string | undefined;
+  return {
+    async open(endpoint) {
+      const { failure, ending } = await opener.send({ do: "open", directory, endpoint });
+      error = failure?.error ?? ending;
+    },
+    async kill() {
+      // Errors from now on are effects of the kill.
+      const earlier = error;
+      await opener.kill();
+      if (earlier === undefined) return;
+      throw new ExcusedTimeout(
+        `a child process could not open the store: ${earlier}`,
+        "the store must open in another process as it does in this one",
+      );
+    },
+  };
 }
