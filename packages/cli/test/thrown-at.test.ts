@@ -11,6 +11,7 @@ async function backendThat(failsIn: string, error = 'new TypeError("my bug")'): 
   const sdk = JSON.stringify(new URL("../../sdk/src/index.ts", import.meta.url));
   const source = `import { BackendError, createBackend } from ${sdk};
 const fail = (method) => { if (method === "${failsIn}") throw ${error}; };
+fail("import");
 const driver = {
   load: () => (fail("load"), { entries: [] }),
   put: () => fail("put"),
@@ -38,6 +39,12 @@ test.for(["parse", "open", "load", "put"])("apply shows the place in %s once", a
   const stderr = await applyWith(await backendThat(method));
   expect(stderr).toMatch(place);
   expect(stderr.match(/thrown at/g)).toHaveLength(1);
+});
+
+test("a plugin that throws while it is imported shows the place", async () => {
+  const { stderr } = await engenho("get", "cm", "-s", "mine:a", await backendThat("import"));
+  expect(stderr).toContain("failed to load: my bug");
+  expect(stderr).toMatch(place);
 });
 
 test("doctor shows the place", async () => {

@@ -12,7 +12,7 @@ import {
 } from "../plugin/index.ts";
 import type { PluginOrigin } from "./load-plugin.ts";
 import { runtimeAdvice } from "./runtime.ts";
-import { withSamePlaces, withThrowPlace } from "./thrown-at.ts";
+import { isMistake, withSamePlaces, withThrowPlace } from "./thrown-at.ts";
 
 /** Parses an address with a plugin. */
 export function guardedLocation(
@@ -57,11 +57,6 @@ export function guardedLocation(
       throw new BackendError("unsupported", reason);
     },
   };
-}
-
-/** Unlike the error of `new URL`, or one that `parse` throws on purpose, it is about the code. */
-function isMistake(error: unknown): boolean {
-  return (error instanceof TypeError || error instanceof ReferenceError) && !("code" in error);
 }
 
 function withAdvice(error: unknown): unknown {

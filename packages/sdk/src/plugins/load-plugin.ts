@@ -10,6 +10,7 @@ import { reasonOf } from "./import-failure.ts";
 import { importUserModule, isNotFound, resolvePackage } from "./import-user-module.ts";
 import { pluginModules } from "./plugin-modules.ts";
 import { isExecutable, programPlugin } from "./program-plugin.ts";
+import { isMistake, withThrowPlace } from "./thrown-at.ts";
 
 /** Where the plugin of a scheme comes from. */
 export interface PluginOrigin {
@@ -29,7 +30,10 @@ export async function loadPlugin(origin: PluginOrigin, from: string): Promise<Ba
     exports = await (origin.source === "built-in" ? import(url) : importUserModule(url, from));
   } catch (cause) {
     const message = `the plugin ${origin.module} failed to load: ${reasonOf(cause)}`;
-    throw new BackendError("unsupported", message, { cause });
+    // The reason has the place already if the error has no message.
+    const needsPlace = isMistake(cause) && cause.message !== "";
+    const placed = needsPlace ? withThrowPlace(message, cause) : message;
+    throw new BackendError("unsupported", placed, { cause });
   }
   // A CommonJS module has its exports under `default`.
   const plugin = exports["plugin"] ?? (exports["default"] as { plugin?: unknown } | null)?.plugin;

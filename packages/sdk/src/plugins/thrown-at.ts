@@ -52,3 +52,8 @@ export function withThrowPlace(message: string, error: unknown): string {
   const remark = ` (thrown at ${place})`;
   return message.includes(remark) ? message : message + remark;
 }
+
+/** Unlike the error of `new URL`, or one that a plugin throws on purpose, it is about the code. */
+export function isMistake(error: unknown): error is Error {
+  return (error instanceof TypeError || error instanceof ReferenceError) && !("code" in error);
+}
