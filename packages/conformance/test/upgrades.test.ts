@@ -45,6 +45,12 @@ describe("a subject", () => {
     expect(report.requirements).toMatchObject(ids.map((id) => ({ id, status: "passed" })));
   });
 
+  test("that migrates under its lock passes beside a second process", async () => {
+    const racing = ["DUR-036", "DUR-037"];
+    const report = await runAll(requirements, correct, { ids: racing, quick: true });
+    expect(report.requirements).toMatchObject(racing.map((id) => ({ id, status: "passed" })));
+  });
+
   test("that refuses older stores passes with a warning", async () => {
     const reopen = () => Promise.reject(new BackendError("unsupported", "run shop-migrate"));
     const report = await runAll(requirements, { ...correct, reopen }, { ids, quick: true });
@@ -163,6 +169,13 @@ describe("a store on a server", () => {
     const args = ["test/fixtures/two-releases.ts", "--filter=DUR-033"];
     const { output } = await run(args, { SERVER, ENDPOINT, MIGRATION });
     expect(output).toMatch(message);
+    expect([...values.keys()]).toEqual([]);
+  });
+
+  test("fails if two processes can both migrate it", async () => {
+    const { values, SERVER } = await startServer();
+    const { output } = await run(["test/fixtures/two-releases.ts", "--filter=DUR-037"], { SERVER });
+    expect(output).toMatch(/migrate under one lock: .* after 1 of its requests/s);
     expect([...values.keys()]).toEqual([]);
   });
 

@@ -33,6 +33,8 @@ export interface Overtaken {
   readonly situation: string;
   /** The names of the resources whose applies were acknowledged. */
   readonly written: readonly string[];
+  /** Whether this process's open was refused. */
+  readonly wasRefused: boolean;
   /** Whether the other process wrote between two writes of this one's handle. */
   readonly haveBothWritten: boolean;
 }
@@ -42,12 +44,20 @@ const overtakingMs = 1_000;
 
 const heldRequest: Fault = { direction: "request", arrives: "nothing", ending: "hold" };
 
-/** The most points of one open, and how long their rounds may take if opens wait for a lock. */
-const efforts: Readonly<Record<RunSize, { points: number; budgetMs: number }>> = {
-  minimal: { points: 8, budgetMs: 5_000 },
-  quick: { points: 12, budgetMs: 8_000 },
-  default: { points: 40, budgetMs: 20_000 },
-  full: { points: 120, budgetMs: 60_000 },
+interface Effort {
+  /** The most points of one open. */
+  readonly points: number;
+  /** If this process is refused at so many points in a row, the other one has its lock. */
+  readonly lockedPoints: number;
+  /** Limits the rounds of a store whose opens wait for the lock. */
+  readonly budgetMs: number;
+}
+
+const efforts: Readonly<Record<RunSize, Effort>> = {
+  minimal: { points: 8, lockedPoints: 2, budgetMs: 5_000 },
+  quick: { points: 12, lockedPoints: 2, budgetMs: 8_000 },
+  default: { points: 40, lockedPoints: 4, budgetMs: 20_000 },
+  full: { points: 120, lockedPoints: 8, budgetMs: 60_000 },
 };
 
 /**
@@ -60,11 +70,17 @@ export async function atEachPoint(
   counted: Overtaking["counted"],
   round: (overtaking: Overtaking) => Promise<Overtaken | undefined>,
 ): Promise<void> {
-  const { points, budgetMs } = efforts[size];
+  const { points, lockedPoints, budgetMs } = efforts[size];
   const end = performance.now() + budgetMs;
-  for (let point = 1; point <= points && performance.now() < end; point++)
-    for (const closesFirst of [false, true])
-      if ((await round({ point, counted, closesFirst })) === undefined) return;
+  let lastEntry = 0;
+  for (let point = 1; point <= points && performance.now() < end; point++) {
+    const met = await round({ point, counted, closesFirst: false });
+    if (met === undefined) return;
+    if (!met.wasRefused) {
+      lastEntry = point;
+      await round({ point, counted, closesFirst: true });
+    } else if (point - lastEntry >= lockedPoints) return;
+  }
 }
 
 /**
@@ -85,10 +101,12 @@ export async function overtake(
     return isWritten;
   }
 
+  let wasRefused = false;
   let held: StoreBackend | undefined;
   let opening: Promise<void> | undefined;
   async function openHere(): Promise<void> {
     const backend = await store.openAgain().catch(() => undefined);
+    wasRefused = backend === undefined;
     if (backend === undefined) return;
     const isWritten = await writeHere(backend, `${prefix}-first`);
     if (isWritten && !closesFirst) held = backend;
@@ -114,7 +132,7 @@ export async function overtake(
   if (opening === undefined) return undefined;
   await withResultTimeout(opening, `${situation}: this process's open did not settle`, 0.7);
   if (held !== undefined) await rejection(held.close());
-  return { situation, written, haveBothWritten };
+  return { situation, written, wasRefused, haveBothWritten };
 }
 
 interface StoppedOpen {
