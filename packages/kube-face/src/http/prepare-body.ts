@@ -15,6 +15,7 @@ import { isList, isObject, type Json, type JsonObject, mapValues } from "../valu
 import { objectAt, textAt } from "../values/read.ts";
 import { withEncodedStrings } from "../values/secret-data.ts";
 import { ApiError, badRequest, invalid, maxProblems } from "./api-error.ts";
+import { keptFields, withFields, withoutFields } from "./kept-fields.ts";
 
 export interface PreparedBody {
   readonly object: JsonObject;
@@ -28,6 +29,7 @@ export interface PreparedBody {
  *   warning or ignored.
  * @param verb Decides the status of an error. An applied configuration may never have unknown
  *   fields.
+ * @param stored The object that the body replaces. The unknown fields that it has are kept.
  * @throws ApiError
  */
 export function prepareBody(
@@ -35,8 +37,11 @@ export function prepareBody(
   body: JsonObject,
   validation: string | null,
   verb: WriteRequest["verb"] = "update",
+  stored?: JsonObject,
 ): PreparedBody {
-  const { known, problems } = kind.custom === undefined ? builtIn(kind, body) : custom(kind, body);
+  const kept = keptFields(kind, body, stored);
+  const rest = withoutFields(body, kept);
+  const { known, problems } = kind.custom === undefined ? builtIn(kind, rest) : custom(kind, rest);
   const subject = `${kind.kind} in version "${kind.version}" cannot be handled as a ${kind.kind}`;
   const fatal = problems.find(({ unknownPath }) => unknownPath === undefined);
   const refusal = (detail: string): ApiError =>
@@ -51,7 +56,7 @@ export function prepareBody(
   const undeclared = problems[0]?.unknownPath;
   if (verb === "apply" && undeclared !== undefined) throw undeclaredField(kind, body, undeclared);
   return {
-    object: isBuiltIn(kind, "Secret") ? withEncodedStrings(known) : known,
+    object: withFields(isBuiltIn(kind, "Secret") ? withEncodedStrings(known) : known, kept),
     warnings: validation === "Ignore" ? [] : unknown,
   };
 }

@@ -182,14 +182,15 @@ function checkedChange(
 ): Change {
   const { kind, subresource } = target;
   const { query } = request;
-  const prepare = (object: JsonObject): JsonObject => {
-    const prepared = prepareBody(kind, object, query.get("fieldValidation"), verbOf(request));
+  const prepare = (object: JsonObject, shown?: JsonObject): JsonObject => {
+    const validation = query.get("fieldValidation");
+    const prepared = prepareBody(kind, object, validation, verbOf(request), shown);
     for (const warning of prepared.warnings) warnings.add(warning);
     return prepared.object;
   };
   if (verbOf(request) !== "apply") {
     const change = uncheckedChange(target, request, body);
-    return (shown) => prepare(change(shown));
+    return (shown) => prepare(change(shown), shown);
   }
   const manager = managerOf(request);
   // The files of a directory store have managedFields, and `engenho apply` has always accepted
@@ -206,7 +207,7 @@ function checkedChange(
     // Pruning leaves a null where it empties an object or a list. kube-apiserver keeps that null in
     // a custom resource, and then refuses it unless the field is nullable. A controller should meet
     // that here too, but `engenho apply` need not.
-    const { object } = prepareBody(kind, applied, "Ignore");
+    const { object } = prepareBody(kind, applied, "Ignore", "update", shown);
     const keepsNulls = kind.custom !== undefined && manager !== commandManager;
     return keepsNulls ? { ...applied, metadata: object["metadata"] } : object;
   };
