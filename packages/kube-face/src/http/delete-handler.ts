@@ -5,12 +5,12 @@ import type { UnreadableEntry } from "../cache/unreadable-entries.ts";
 import { apiVersionOf, isBuiltIn, type Kind } from "../kinds/kind.ts";
 import { damageOf } from "../resources/damage.ts";
 import { deleteObject } from "../resources/delete-object.ts";
+import { deleteOrphaning, orphansDependents } from "../resources/delete-orphaning.ts";
 import {
   checkPreconditions,
   type DeleteOptions,
   type DeleteResult,
 } from "../resources/delete-request.ts";
-import { dependentsOf, removeOwner } from "../resources/dependents.ts";
 import { hasContents } from "../resources/finalizers.ts";
 import { deleteDamaged, deleteManaged } from "../resources/managed-objects.ts";
 import { removeUnreadable } from "../resources/persist.ts";
@@ -59,6 +59,10 @@ const returnedWhenDeleted = new Set([
   "VolumeAttributesClass",
 ]);
 
+/** kube-apiserver's text. */
+const orphanWarning =
+  "child pods are preserved by default when jobs are deleted; set propagationPolicy=Background to remove them or set propagationPolicy=Orphan to suppress this warning";
+
 interface RequestedDeletion extends DeleteOptions {
   readonly isDryRun: boolean;
 }
@@ -67,6 +71,7 @@ interface RequestedDeletion extends DeleteOptions {
 export function deleteOptionsOf(body: JsonObject, query: URLSearchParams): RequestedDeletion {
   const seconds = at(body, "gracePeriodSeconds") ?? query.get("gracePeriodSeconds");
   const orphans = body["orphanDependents"] === true || isTrue(query, "orphanDependents");
+  const cascades = body["orphanDependents"] === false || query.has("orphanDependents");
   const policy = textAt(body, "propagationPolicy") ?? query.get("propagationPolicy") ?? undefined;
   const policies = ["Foreground", "Background", "Orphan"];
   checkOptions("DeleteOptions", checkOneOf("propagationPolicy", policy, policies));
@@ -74,7 +79,7 @@ export function deleteOptionsOf(body: JsonObject, query: URLSearchParams): Reque
     preconditions: objectAt(body, "preconditions"),
     gracePeriodSeconds:
       seconds !== null && Number.isInteger(Number(seconds)) ? Number(seconds) : undefined,
-    propagationPolicy: orphans ? "Orphan" : policy,
+    propagationPolicy: orphans ? "Orphan" : (policy ?? (cascades ? "Background" : undefined)),
     isDryRun: query.has("dryRun") || listAt(body, "dryRun").length > 0,
   };
 }
@@ -88,6 +93,8 @@ export async function handleDelete(
   if (target.subresource !== undefined || spansNamespaces(target)) throw notAllowed();
   const options = deleteOptionsOf(asObject(await readBody(request)), request.query);
   const rendering = renderingOf(kind, request);
+  const isSimulatedJob = isBuiltIn(kind, "Job") && context.store.simulates(kind, namespace);
+  const advice = isSimulatedJob && options.propagationPolicy === undefined ? [orphanWarning] : [];
   if (name === undefined) {
     if (!kind.verbs.includes("deletecollection")) throw notAllowed();
     const cache = await context.store.cacheOf(kind);
@@ -103,14 +110,11 @@ export async function handleDelete(
       for (const entry of unreadable) await removeUnreadable(context.store, kind, entry);
     }
     const items = objects.map((object) => shownObject(kind, object));
-    return jsonResponse(200, renderList(rendering, items, metadata));
+    return jsonResponse(200, renderList(rendering, items, metadata), advice);
   }
-  const { isGone, object, warnings } = await deleteByName(
-    context,
-    kind,
-    { namespace, name },
-    options,
-  );
+  const deleted = await deleteByName(context, kind, { namespace, name }, options);
+  const { isGone, object } = deleted;
+  const warnings = [...advice, ...(deleted.warnings ?? [])];
   if (!isGone || (kind.custom === undefined && returnedWhenDeleted.has(kind.kind))) {
     return jsonResponse(200, renderObject(rendering, object), warnings);
   }
@@ -210,13 +214,9 @@ async function deleteFound(
   if (found.management === "objects") return deleteManaged(store, kind, found, options);
   if (isBuiltIn(kind, "Namespace")) await checkNoFinalizersIn(store, found.name);
   if (options.isDryRun) return { isGone: true, object: shown };
-  if (options.propagationPolicy === "Orphan") {
-    const uid = textAt(shown, "metadata", "uid") ?? "";
-    for (const dependent of await dependentsOf(store, found.namespace, uid)) {
-      await removeOwner(store, dependent, uid);
-    }
-  }
-  const result = await deleteObject(store, kind, found, options);
+  const result = orphansDependents(kind, shown, options)
+    ? await deleteOrphaning(store, kind, found, options)
+    : await deleteObject(store, kind, found, options);
   // The definition is marked by now. If this is interrupted, the cleaner continues, at the latest
   // after a restart.
   if (isBuiltIn(kind, "CustomResourceDefinition")) await cleaner.finish(kind, found);

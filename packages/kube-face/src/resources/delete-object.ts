@@ -24,6 +24,7 @@ import {
   hasFinalizers,
   isBeingDeleted,
   isStopping,
+  orphanFinalizer,
 } from "./finalizers.ts";
 import type { ObjectStore } from "./object-store.ts";
 import { inTurn, removeObject } from "./persist.ts";
@@ -31,6 +32,12 @@ import { readObject } from "./read-object.ts";
 import { shownObject } from "./shown-object.ts";
 import { stopObject } from "./stop-object.ts";
 import { attemptWrite } from "./write-object.ts";
+
+/** The finalizer that holds an object until a policy has been applied to its dependents. */
+const policyFinalizers = new Map<string | undefined, string>([
+  ["Foreground", foregroundFinalizer],
+  ["Orphan", orphanFinalizer],
+]);
 
 /** @throws ApiError @throws BackendError */
 export async function deleteObject(
@@ -49,7 +56,7 @@ export async function deleteObject(
     const isHeld =
       hasFinalizers(current.stored) ||
       hasContents(kind) ||
-      options.propagationPolicy === "Foreground";
+      policyFinalizers.has(options.propagationPolicy);
     if (current.management === "status" && (!isHeld || isStopping(current))) {
       return stopObject(store, kind, current, requestedGracePeriod(options));
     }
@@ -108,8 +115,11 @@ async function markDeleted(
       // The write has read the object again.
       if (options.onlyAt !== undefined && options.onlyAt !== cache.get(current)?.revision)
         throw new BackendError("conflict", "the object was modified");
-      if (options.propagationPolicy !== "Foreground") return shown;
-      const finalizers = new Set(finalizersOf(shown)).add(foregroundFinalizer);
+      const added = policyFinalizers.get(options.propagationPolicy);
+      if (added === undefined) return shown;
+      const finalizers = new Set(finalizersOf(shown)).add(added);
+      // The two policies exclude each other.
+      finalizers.delete(added === orphanFinalizer ? foregroundFinalizer : orphanFinalizer);
       return withMetadata(shown, { finalizers: [...finalizers] });
     },
   });

@@ -9,6 +9,9 @@ import { listAt, numberAt, textAt } from "../values/read.ts";
 /** Marks an object whose dependents must be deleted first. */
 export const foregroundFinalizer = "foregroundDeletion";
 
+/** Marks an object whose dependents must lose their reference to it first. */
+export const orphanFinalizer = "orphan";
+
 export function finalizersOf(object: JsonObject | undefined): readonly Json[] {
   return listAt(object, "metadata", "finalizers");
 }

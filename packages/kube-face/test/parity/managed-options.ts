@@ -169,6 +169,17 @@ export function managedOptionTests(served: () => Served, cluster: Client): void 
     }
   });
 
+  test("a Job's delete without a policy does not orphan its Pods", async () => {
+    const jobs = "/apis/batch/v1/namespaces/default/jobs";
+    const name = uniqueName("job");
+    const spec = { template: { spec: { ...podSpec(), restartPolicy: "Never" } } };
+    const job = { apiVersion: "batch/v1", kind: "Job", metadata: { name }, spec };
+    await served().client.ok("POST", jobs, job);
+    const reply = await served().client.send("DELETE", `${jobs}/${name}`);
+    expect(reply).toMatchObject({ status: 200, warnings: [] });
+    expect((await cluster.send("GET", `${jobs}/${name}`)).status).toBe(404);
+  });
+
   test("another backend that manages objects refuses such a policy", async () => {
     await using memory = await createInMemoryBackend();
     const kinds = [{ kind: "*", managed: "objects" as const }];

@@ -1,0 +1,38 @@
+/** The order of a delete that keeps an object's dependents. */
+
+import { expect, test } from "vitest";
+import { textAt } from "../src/values/read.ts";
+import { configMaps, manifest, serve, watch } from "./support.ts";
+
+function dependentOf(uid: string | undefined): object {
+  const ownerReferences = [{ apiVersion: "v1", kind: "ConfigMap", name: "owner", uid }];
+  return { metadata: { name: "dependent", ownerReferences } };
+}
+
+test("the owner is marked before it loses a dependent, so that no controller adopts that again", async () => {
+  const { send, face } = await serve();
+  const { body } = await send("POST", configMaps, { metadata: { name: "owner" } });
+  const added = await send("POST", configMaps, dependentOf(textAt(body, "metadata", "uid")));
+  const version = textAt(added.body, "metadata", "resourceVersion");
+  const next = await watch(face, `${configMaps}?watch=true&resourceVersion=${version}`);
+  await send("DELETE", `${configMaps}/owner?propagationPolicy=Orphan`);
+  const marked = { name: "owner", finalizers: ["orphan"], deletionTimestamp: expect.any(String) };
+  expect([await next(), await next(), await next()]).toMatchObject([
+    { type: "MODIFIED", object: { metadata: marked } },
+    { type: "MODIFIED", object: { metadata: { name: "dependent" } } },
+    { type: "DELETED", object: { metadata: { name: "owner" } } },
+  ]);
+});
+
+test("any delete finishes one that was interrupted", async () => {
+  const { send, store } = await serve();
+  const marks = { finalizers: ["orphan"], deletionTimestamp: "2026-01-01T00:00:00Z" };
+  const metadata = { name: "owner", namespace: "default", uid: "u", ...marks };
+  await store.apply("json", manifest({ apiVersion: "v1", kind: "ConfigMap", metadata }));
+  await send("POST", configMaps, dependentOf("u"));
+  await send("DELETE", `${configMaps}/owner?propagationPolicy=Background`);
+  expect((await send("GET", `${configMaps}/owner`)).status).toBe(404);
+  const { body } = await send("GET", `${configMaps}/dependent`);
+  expect(body).toHaveProperty("metadata.name");
+  expect(body).not.toHaveProperty("metadata.ownerReferences");
+});
