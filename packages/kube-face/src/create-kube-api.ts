@@ -28,6 +28,12 @@ export interface KubeApiOptions {
    */
   readonly requireNamespaces?: boolean;
   /**
+   * Skips the CEL rules that this server cannot compile, such as one with a function of a newer
+   * Kubernetes. Default: false, which refuses a new definition with such a rule, and any value to
+   * which a stored one applies.
+   */
+  readonly skipUnsupportedRules?: boolean;
+  /**
    * Lets a new object keep the uid in its manifest unless another object has it, so that owner
    * references survive a partial restore. It then keeps its status and generation too. A cluster
    * never does. Default: false.
@@ -111,7 +117,11 @@ export async function openApi(
     throw new TypeError("eventTtlMs must be a positive number");
   }
   const monitor = new Monitor(backend, options);
-  const rules = { requiresNamespaces: requireNamespaces, keepsUids: options.keepUids === true };
+  const rules = {
+    requiresNamespaces: requireNamespaces,
+    keepsUids: options.keepUids === true,
+    skipsUnsupportedRules: options.skipUnsupportedRules === true,
+  };
   const store = new ObjectStore(backend, rules, (line) => monitor.log(line));
   const cleaner = new Cleaner(store);
   const eventExpiry = new EventExpiry(store, eventTtlMs, options.log);

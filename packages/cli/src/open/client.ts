@@ -40,6 +40,7 @@ export async function clientOf(store: StoreBackend, options?: KubeApiOptions): P
  *
  * @param manifests Manifests that the command is about to apply.
  * @param names Set it if the command only gets or applies these objects.
+ * @param options For the API of a store. A server has its own.
  */
 export async function connect(
   terminal: Terminal,
@@ -47,6 +48,7 @@ export async function connect(
   mode: OpenMode,
   manifests: readonly ReadManifest[] = [],
   names?: readonly ObjectName[],
+  options?: KubeApiOptions,
 ): Promise<Client> {
   if (isServerUrl(address)) return serverClient(address, terminal, mode);
   const store = await openFor(terminal, address, mode, { manifests }).catch((error: unknown) => {
@@ -56,7 +58,10 @@ export async function connect(
     if (mode === "read") warnOfDrift(terminal, store);
     if (mode === "read") warnOfDamage(terminal, store.diagnostics());
     const view = names === undefined ? store : await withPartialReplay(store, names);
-    const client = await clientOf(view, { finishDeletions: mode !== "read" && view === store });
+    const client = await clientOf(view, {
+      ...options,
+      finishDeletions: mode !== "read" && view === store,
+    });
     const close = async (): Promise<void> => {
       await client[Symbol.asyncDispose]();
       await store.close();

@@ -24,6 +24,7 @@ export const listenerSwitches = [
   "secure",
   "allow-local-users",
   "require-namespaces",
+  "skip-unsupported-rules",
   "log-requests",
 ] as const;
 
@@ -97,6 +98,7 @@ export async function faceOptionsOf(
     ...(tls !== undefined && { tls }),
     ...(token !== undefined && { token }),
     ...(listener["require-namespaces"] === true && { requireNamespaces: true }),
+    ...(listener["skip-unsupported-rules"] === true && { skipUnsupportedRules: true }),
     ...(listener["log-requests"] === true && { logRequests: true }),
     ...(eventTtlMs !== undefined && { eventTtlMs }),
   };

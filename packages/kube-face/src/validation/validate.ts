@@ -32,6 +32,8 @@ export interface ValidationOptions {
   readonly isManaged: boolean;
   /** The object without its defaults. */
   readonly stored: JsonObject;
+  /** Whether a CEL rule that cannot be compiled is skipped instead of being a problem. */
+  readonly skipsUnsupportedRules: boolean;
 }
 
 /**
@@ -52,18 +54,18 @@ async function validateContent(
   kind: Kind,
   object: JsonObject,
   before: JsonObject | undefined,
-  { subresource, isManaged, stored }: ValidationOptions,
+  { subresource, isManaged, stored, skipsUnsupportedRules }: ValidationOptions,
 ): Promise<Validation> {
   // The code for custom kinds is loaded on first use, to keep start-up short.
   if (kind.custom !== undefined) {
     const schema = schemaOf(kind);
     if (!isObject(schema)) return { problems: [], warnings: [] };
     const { validateCustomResource } = await import("./custom/custom-resource.ts");
-    return validateCustomResource(schema, object, before);
+    return validateCustomResource(schema, object, before, skipsUnsupportedRules);
   }
   if (kind.kind === "CustomResourceDefinition") {
     const { validateDefinition } = await import("./custom/definition.ts");
-    return validateDefinition(object, before);
+    return validateDefinition(object, before, skipsUnsupportedRules);
   }
   // An object that was stored under weaker checks must still be able to lose its finalizers.
   const contentOf = (one: JsonObject): JsonObject => omit(one, "metadata", "status");

@@ -124,11 +124,4 @@ export function looserTests(simulated: Client, real: Client): void {
     const statuses = await statusesOf((client) => createCustom(client, schema, 2 ** 31));
     expect(statuses).toEqual({ here: 201, cluster: 422 });
   });
-
-  test.each(["indexOf", "lastIndexOf"])("CEL's %s finds '' past the end", async (method) => {
-    const rule = `self.${method}('', 3) == 3`;
-    const schema = { type: "string", maxLength: 9, "x-kubernetes-validations": [{ rule }] };
-    const statuses = await statusesOf((client) => createCustom(client, schema, "a"));
-    expect(statuses).toEqual({ here: 201, cluster: 422 });
-  });
 }

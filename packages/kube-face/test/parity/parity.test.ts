@@ -10,6 +10,8 @@ import { createKubeFace } from "../../src/index.ts";
 import { applyTests } from "./apply.ts";
 import { blankTests } from "./blanks.ts";
 import { celFunctionTests } from "./cel-functions.ts";
+import { celLibraryTests } from "./cel-libraries.ts";
+import { celParserTests } from "./cel-parsers.ts";
 import { Client } from "./client.ts";
 import { customResourceTests } from "./custom-resources.ts";
 import { definitionTests } from "./definitions.ts";
@@ -17,6 +19,7 @@ import { differentialTests } from "./differential.ts";
 import { looserTests } from "./looser.ts";
 import { managedTests } from "./managed.ts";
 import { mistakeTests } from "./mistakes.ts";
+import { orphanTests } from "./orphans.ts";
 import { patchTests } from "./patches.ts";
 import { recentApiTests } from "./recent-api.ts";
 import { retentionTests } from "./retention.ts";
@@ -54,6 +57,10 @@ for (const [name, client] of Object.entries({ "this server": simulated, "kube-ap
     });
     describe("CEL functions", () => {
       celFunctionTests(client);
+      celLibraryTests(client);
+    });
+    describe("dependents", () => {
+      orphanTests(client);
     });
     describe("definitions", () => {
       definitionTests(client);
@@ -78,6 +85,7 @@ for (const [name, client] of Object.entries({ "this server": simulated, "kube-ap
 
 describe.skipIf(!plane)("both servers", () => {
   differentialTests(simulated, real);
+  celParserTests(simulated, real);
 });
 describe.skipIf(!plane)("looser than a cluster", () => {
   looserTests(simulated, real);

@@ -19,6 +19,8 @@ import {
   isCelUint,
   listType,
 } from "@bufbuild/cel";
+import { appendFunction } from "./cel-cost.ts";
+import { isZeroTime } from "./cel-time.ts";
 
 const { BOOL, DYN, INT } = CelScalar;
 const LIST = listType(DYN);
@@ -54,8 +56,11 @@ function byIdentity(items: Iterable<CelValue>, keys: readonly string[]): Map<str
 const standardEquals = celEnv().funcs.find("_==_");
 
 /** As in Kubernetes, the left operand decides whether order matters. */
-function equals(left: CelValue | undefined, right: CelValue | undefined): boolean {
+export function equals(left: CelValue | undefined, right: CelValue | undefined): boolean {
   if (left === undefined || right === undefined) return false;
+  if (typeof left === "string") return left === right;
+  // The sum of an empty list of durations is the int 0.
+  if (left === 0n && typeof right === "object" && right !== null && isZeroTime(right)) return true;
   if (isCelMap(left) && isCelMap(right)) {
     if (left.size !== right.size) return false;
     return [...left].every(([key, value]) => equals(value, right.get(key)));
@@ -76,9 +81,6 @@ function add(left: CelList, right: CelList): CelList {
   if (keys === undefined) return celListConcat(left, right);
   return unorderedList([...byIdentity([...left, ...right], keys).values()], keys);
 }
-
-/** Not a valid identifier, so a rule cannot call it. */
-export const appendFunction = "@append";
 
 const itemsOfAccumulators = new WeakMap<CelList, CelValue[]>();
 

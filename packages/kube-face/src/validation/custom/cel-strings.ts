@@ -48,9 +48,9 @@ function search(
   part: string,
   from: bigint,
 ): bigint {
-  if (part === "") return from;
   if (from < 0n) throw outOfRange(from);
   const points = codePoints(text);
+  if (part === "") return from < points.length ? from : BigInt(points.length);
   if (from >= points.length) return -1n;
   return foundAt(text, text[method](part, unitsBefore(points, from)));
 }

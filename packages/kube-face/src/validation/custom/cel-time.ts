@@ -9,6 +9,7 @@ import {
   celFunc,
   celMethod,
   CelScalar,
+  type CelType,
   celType,
   type CelValue,
   isCelError,
@@ -36,11 +37,19 @@ function conversionError(type: string): Error {
 }
 
 const TIMESTAMP = celType(run("timestamp(0)") as CelValue);
-const DURATION = celType(run("duration('0')") as CelValue);
+export const DURATION: CelType = celType(run("duration('0')") as CelValue);
 
 function millisecondsOf(value: unknown): bigint {
   const { seconds, nanos } = (value as { message: { seconds: bigint; nanos: number } }).message;
   return seconds * 1_000n + BigInt(nanos) / 1_000_000n;
+}
+
+/** Whether the value is a duration of zero, or Go's zero time: the start of the year 1. */
+export function isZeroTime(value: object): boolean {
+  if (!("message" in value)) return false;
+  const { seconds, nanos } = value.message as { seconds: bigint; nanos: number };
+  const isDuration = celType(value as CelValue).name === DURATION.name;
+  return nanos === 0 && seconds === (isDuration ? 0n : earliest);
 }
 
 function parseTimestamp(text: string): CelValue {

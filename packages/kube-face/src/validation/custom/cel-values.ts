@@ -1,10 +1,18 @@
 /** Converts JSON to CEL values. The schema decides each type, as it does in Kubernetes. */
 
-import { type CelInput, celMap, isCelError } from "@bufbuild/cel";
+import {
+  type CelInput,
+  type CelList,
+  celList,
+  type CelMap,
+  celMap,
+  isCelError,
+} from "@bufbuild/cel";
 import { isList, isObject, type Json, jsonTypeOf, plainText } from "../../values/json.ts";
 import { at, listAt, textAt } from "../../values/read.ts";
 import { Budget } from "./budget.ts";
 import { unorderedList } from "./cel-lists.ts";
+import { asObjectPart } from "./cel-optional.ts";
 import { compileProgram, type Program } from "./cel-program.ts";
 import { nanosecondsOf } from "./durations.ts";
 
@@ -24,8 +32,8 @@ export function celNamesOf(field: string): readonly string[] {
   return [field.replaceAll(/__|[./-]/g, (text) => escapes[text] ?? text)];
 }
 
-const toTimestamp = compileProgram("timestamp(text)");
-const toDuration = compileProgram("duration(text)");
+const toTimestamp = compileProgram("timestamp(self)");
+const toDuration = compileProgram("duration(self)");
 
 /**
  * Remembers converted objects and lists, because the rules of every enclosing level read them
@@ -40,19 +48,21 @@ export class CelConverter {
     if (jsonTypeOf(value) === "number") return fromNumber(plainText(value), schema);
     const container = value as object;
     return this.#converted.getOrInsertComputed(container, () =>
-      isList(value) ? this.#convertList(value, schema) : this.#convertObject(value, schema),
+      asObjectPart(
+        isList(value) ? this.#convertList(value, schema) : this.#convertObject(value, schema),
+      ),
     );
   }
 
-  #convertList(list: readonly Json[], schema: Json | undefined): CelInput {
+  #convertList(list: readonly Json[], schema: Json | undefined): CelList {
     const items = list.map((item) => this.convert(item, at(schema, "items")));
     const listType = at(schema, "x-kubernetes-list-type");
-    if (listType !== "set" && listType !== "map") return items;
+    if (listType !== "set" && listType !== "map") return celList(items);
     const keys = listAt(schema, "x-kubernetes-list-map-keys").map(plainText);
     return unorderedList(items, keys.flatMap(celNamesOf));
   }
 
-  #convertObject(object: Json, schema: Json | undefined): CelInput {
+  #convertObject(object: Json, schema: Json | undefined): CelMap {
     const fields = new Map<string, CelInput>();
     for (const [name, value] of Object.entries(isObject(object) ? object : {})) {
       const declared = at(schema, "properties", name);
@@ -80,6 +90,6 @@ function fromString(text: string, format: string | undefined): CelInput {
 }
 
 function parseWith(program: Program, text: string): CelInput | undefined {
-  const result = program.run({ text }, new Budget());
+  const result = program.run({ self: text }, new Budget());
   return isCelError(result) ? undefined : result;
 }

@@ -3,7 +3,8 @@
  */
 
 import type { InvalidField } from "../../http/api-error.ts";
-import { type JsonObject, pick } from "../../values/json.ts";
+import { isBeingDeleted } from "../../resources/finalizers.ts";
+import { isSame, type JsonObject, pick } from "../../values/json.ts";
 import { objectAt } from "../../values/read.ts";
 import { forbiddenField, invalidValue, type Validation } from "../problems.ts";
 import { Budget, withTimeLimit } from "./budget.ts";
@@ -36,6 +37,7 @@ export async function validateCustomResource(
   schema: JsonObject,
   object: JsonObject,
   before: JsonObject | undefined,
+  skipsUnsupportedRules: boolean,
 ): Promise<Validation> {
   const rules = hasRules(schema) ? await import("./rules.ts") : undefined;
   const root: Node = {
@@ -44,17 +46,20 @@ export async function validateCustomResource(
     schema,
     path: "",
   };
+  // A stored object must be able to lose its finalizers, even if it breaks a transition rule.
+  if (isBeingDeleted(before) && isSame(root.value, root.before)) {
+    return { problems: [], warnings: [] };
+  }
   return withTimeLimit(() => {
     const budget = new Budget();
     const problems = [...checkKeywords(root, budget)];
     const isBlocked = problems.some(({ reason }) => blockingReasons.has(reason));
-    const result = isBlocked ? undefined : rules?.checkRules(root, budget);
-    if (budget.isExhausted) return { problems: [tooExpensive], warnings: [] };
-    if (isBlocked && rules !== undefined) problems.push(rulesSkipped);
-    return {
-      problems: [...problems, ...(result?.problems ?? [])],
-      warnings: result?.warnings ?? [],
-    };
+    if (rules !== undefined) {
+      problems.push(
+        ...(isBlocked ? [rulesSkipped] : rules.checkRules(root, budget, skipsUnsupportedRules)),
+      );
+    }
+    return { problems: budget.isExhausted ? [tooExpensive] : problems, warnings: [] };
   });
 }
 

@@ -22,6 +22,7 @@ import { checkStructure } from "./structure.ts";
 export async function validateDefinition(
   definition: JsonObject,
   before: JsonObject | undefined,
+  skipsUnsupportedRules: boolean,
 ): Promise<Validation> {
   const problems = [...checkName(definition), ...checkIdentity(definition, before)];
   // A definition that was stored under weaker checks can still be edited in other fields.
@@ -42,20 +43,31 @@ export async function validateDefinition(
   });
   const withRules = schemas.filter(({ schema }) => "x-kubernetes-validations" in schema);
   const rules = withRules.length > 0 ? await import("./rules.ts") : undefined;
+  // A rule that is already stored does not keep the rest of the schema from being changed.
+  const storedRules = rulesIn(before);
+  const mayBeUnsupported = (source: string): boolean =>
+    skipsUnsupportedRules || storedRules.has(source);
   return withTimeLimit(() => {
     const budget = new Budget();
-    const results = withRules.flatMap(
-      ({ schema, path }) => rules?.checkRuleDeclarations(schema, path) ?? [],
+    const ruleProblems = withRules.flatMap(
+      ({ schema, path }) => rules?.checkRuleDeclarations(schema, path, mayBeUnsupported) ?? [],
     );
     return {
       problems: [
         ...problems,
         ...schemas.flatMap(({ schema, path }) => [...checkStructure(schema, path, budget)]),
-        ...results.flatMap((result) => result.problems),
+        ...ruleProblems,
       ],
-      warnings: [...results.flatMap((result) => result.warnings), ...columnWarnings(versions)],
+      warnings: columnWarnings(versions),
     };
   });
+}
+
+function rulesIn(definition: JsonObject | undefined): ReadonlySet<string | undefined> {
+  const declarations = listAt(definition, "spec", "versions")
+    .flatMap((version) => [...schemasIn(at(version, "schema", "openAPIV3Schema"), "")])
+    .flatMap(({ schema }) => listAt(schema, "x-kubernetes-validations"));
+  return new Set(declarations.map((declaration) => textAt(declaration, "rule")?.trim()));
 }
 
 function checkName(definition: JsonObject): readonly InvalidField[] {

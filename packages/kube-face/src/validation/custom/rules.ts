@@ -7,14 +7,9 @@ import { type CelInput, isCelError } from "@bufbuild/cel";
 import { type InvalidField, maxProblems } from "../../http/api-error.ts";
 import { isList, isObject, isSame, type Json, type JsonObject } from "../../values/json.ts";
 import { at, listAt, objectAt, textAt } from "../../values/read.ts";
-import {
-  checkOneOf,
-  forbiddenField,
-  invalidValue,
-  required,
-  type Validation,
-} from "../problems.ts";
+import { checkOneOf, forbiddenField, invalidValue, required } from "../problems.ts";
 import type { Budget } from "./budget.ts";
+import { optionalOf } from "./cel-optional.ts";
 import { compileProgram, type Program } from "./cel-program.ts";
 import { CelConverter, celNamesOf } from "./cel-values.ts";
 import { childrenOf, hasRules, type Node } from "./schema-walk.ts";
@@ -22,7 +17,7 @@ import { childrenOf, hasRules, type Node } from "./schema-walk.ts";
 interface Rule {
   readonly declaration: JsonObject;
   readonly source: string;
-  /** Undefined if the library cannot parse the rule. */
+  /** Undefined if the rule cannot be parsed. */
   readonly program: Program | undefined;
   readonly messageProgram: Program | undefined;
 }
@@ -52,59 +47,72 @@ function rulesOf(schema: JsonObject): readonly Rule[] {
   return rules;
 }
 
-/**
- * A rule that cannot be evaluated gives a warning, because the library lacks some of Kubernetes'
- * functions.
- */
-export function checkRules(root: Node, budget: Budget): Validation {
+/** Says why the rule cannot run, and what to do. Undefined if it can run. */
+function compileErrorOf({ program }: Rule): string | undefined {
+  if (program !== undefined && program.undeclared === undefined) return undefined;
+  const reason =
+    program === undefined ? "syntax error" : `undeclared reference to '${program.undeclared}'`;
+  return `${reason}; correct the rule, or skip such rules with --skip-unsupported-rules (in code: skipUnsupportedRules)`;
+}
+
+/** @param skipsUnsupported Whether a rule that cannot run is skipped instead of being a problem. */
+export function checkRules(
+  root: Node,
+  budget: Budget,
+  skipsUnsupported: boolean,
+): readonly InvalidField[] {
   const problems: InvalidField[] = [];
-  const warnings = new Set<string>();
   const converter = new CelConverter();
 
   const checkRule = (rule: Rule, node: Node, isUnchanged: boolean): void => {
-    const { program } = rule;
+    const { program, declaration } = rule;
     const before = node.before ?? undefined;
     const isTransition = program?.usesOldSelf === true;
+    const isOldOptional = declaration["optionalOldSelf"] === true;
     // Only transition rules apply to an unchanged value, so a stored object that breaks a newer
     // rule can still be edited.
     if (!isTransition && isUnchanged) return;
-    if (isTransition && before === undefined && rule.declaration["optionalOldSelf"] !== true)
-      return;
-    const variables: Record<string, CelInput> = {
-      self: converter.convert(node.value, node.schema),
+    if (isTransition && before === undefined && !isOldOptional) return;
+    const refuse = (detail: string): void => {
+      problems.push(invalidValue(node.path || "<nil>", node.schema["type"] ?? "", detail));
     };
-    if (isTransition && before !== undefined) {
-      variables["oldSelf"] = converter.convert(before, node.schema);
-    }
-    const result = program?.run(variables, budget);
-    if (result === true || budget.isExhausted) return;
-    if (result === false) {
-      problems.push(problemOf(rule, node, rule.messageProgram?.run(variables, budget)));
+    const compileError = compileErrorOf(rule);
+    if (program === undefined || compileError !== undefined) {
+      if (skipsUnsupported || isUnchanged) return;
+      refuse(`rule compile error in ${rule.source}: ${compileError}`);
       return;
     }
+    const self = converter.convert(node.value, node.schema);
+    const oldSelf =
+      isTransition && before !== undefined ? converter.convert(before, node.schema) : undefined;
+    const variables: Record<string, CelInput> = { self, ...(oldSelf !== undefined && { oldSelf }) };
+    const result = program.run(
+      isOldOptional ? { self, oldSelf: optionalOf(oldSelf) } : variables,
+      budget,
+    );
+    if (result === true || budget.isExhausted) return;
     // Kubernetes refuses an object on which a rule fails, for example by reading an absent field or
     // dividing by zero.
-    if (isCelError(result) && program?.isSupported === true) {
-      const detail = `${result.message} evaluating rule: ${textAt(rule.declaration, "message") ?? rule.source}`;
-      problems.push(invalidValue(node.path || "<nil>", node.schema["type"] ?? "", detail));
+    if (isCelError(result)) {
+      refuse(`${result.message} evaluating rule: ${textAt(declaration, "message") ?? rule.source}`);
       return;
     }
-    const reason = isCelError(result) ? result.message : "it uses unsupported syntax";
-    warnings.add(`${node.path || "object"}: rule not checked (${reason}): ${rule.source}`);
+    // As in Kubernetes, `oldSelf` is never optional in a message.
+    problems.push(problemOf(rule, node, rule.messageProgram?.run(variables, budget)));
   };
 
   const visit = (node: Node, isInUnchanged: boolean): void => {
     if (node.value === null || !hasRules(node.schema)) return;
     const isUnchanged = isInUnchanged || isSame(node.value, node.before);
     for (const rule of rulesOf(node.schema)) {
-      if (budget.isExhausted || problems.length + warnings.size >= maxProblems * 2) return;
+      if (budget.isExhausted || problems.length >= maxProblems * 2) return;
       checkRule(rule, node, isUnchanged);
     }
     for (const child of childrenOf(node, "brackets")) visit(child, isUnchanged);
   };
 
   visit(root, false);
-  return { problems, warnings: [...warnings] };
+  return problems;
 }
 
 function problemOf({ declaration, source }: Rule, node: Node, computed: unknown): InvalidField {
@@ -129,11 +137,19 @@ const reasons = [
   "FieldValueRequired",
 ];
 
-/** Checks the rules of one schema when its definition is written. */
-export function checkRuleDeclarations(schema: JsonObject, path: string): Validation {
+/**
+ * Checks the rules of one schema when its definition is written.
+ *
+ * @param mayBeUnsupported Whether a rule is accepted although it cannot run.
+ */
+export function checkRuleDeclarations(
+  schema: JsonObject,
+  path: string,
+  mayBeUnsupported: (source: string) => boolean,
+): readonly InvalidField[] {
   const problems: InvalidField[] = [];
-  const warnings: string[] = [];
-  for (const [index, { declaration, source, program }] of rulesOf(schema).entries()) {
+  for (const [index, rule] of rulesOf(schema).entries()) {
+    const { declaration, source, program } = rule;
     const rulePath = `${path}.x-kubernetes-validations[${index}]`;
     const field = `${rulePath}.rule`;
     problems.push(...checkOneOf(`${rulePath}.reason`, declaration["reason"], reasons));
@@ -141,15 +157,17 @@ export function checkRuleDeclarations(schema: JsonObject, path: string): Validat
       problems.push(required(field, "rule is not specified"));
       continue;
     }
-    if (program === undefined) {
-      warnings.push(`${field} will not be checked, because this server cannot parse it: ${source}`);
+    const compileError = compileErrorOf(rule);
+    if (program === undefined || compileError !== undefined) {
+      if (mayBeUnsupported(source)) continue;
+      problems.push(invalidValue(field, source, `compilation failed: ${compileError}`));
       continue;
     }
     const unknown = program.selections.map((names) => undeclaredIn(schema, names)).find(Boolean);
     if (unknown === undefined) continue;
     problems.push(invalidValue(field, source, `compilation failed: undefined field '${unknown}'`));
   }
-  return { problems, warnings };
+  return problems;
 }
 
 /** These fields are implicit on a whole resource. */

@@ -1,34 +1,10 @@
-/**
- * Kubernetes' CEL functions for URLs and IP addresses. They follow Go's parsers, which differ from
- * Node's.
- */
+/** Kubernetes' CEL functions for URLs. They follow Go's parser, which differs from Node's. */
 
-import { isIPv4, isIPv6 } from "node:net";
-import {
-  type CelFunc,
-  celFunc,
-  type CelInput,
-  type CelMap,
-  celMap,
-  celMethod,
-  CelScalar,
-  mapType,
-} from "@bufbuild/cel";
+import { isIPv6 } from "node:net";
+import { type CelFunc, celFunc, type CelInput, type CelMap, CelScalar } from "@bufbuild/cel";
+import { OpaqueType } from "./cel-opaque.ts";
 
 const { BOOL, DYN, STRING } = CelScalar;
-const MAP = mapType(DYN, DYN);
-
-/** A zone, and an IPv4 address that is mapped into IPv6, are refused. */
-function isAddress(text: string): boolean {
-  if (!isIPv6(text)) return isIPv4(text);
-  const canonical = URL.parse(`http://[${text}]`)?.hostname;
-  return canonical !== undefined && !/^\[::ffff:[\da-f]+:[\da-f]+\]$/.test(canonical);
-}
-
-function isPrefix(text: string): boolean {
-  const [, address = "", bits] = /^([^/]+)\/(0|[1-9]\d{0,2})$/.exec(text) ?? [];
-  return isAddress(address) && Number(bits) <= (isIPv4(address) ? 32 : 128);
-}
 
 interface Url {
   readonly scheme: string;
@@ -53,10 +29,14 @@ function unescaped(text: string): Buffer {
   return Buffer.from(Buffer.from(text).toString("latin1").replaceAll(/%../g, byteOf), "latin1");
 }
 
-function isHost(host: string): boolean {
+function isHost(host: string, scheme: string): boolean {
   if (!hostCharacters.test(host)) return false;
-  if (!host.startsWith("["))
-    return !host.includes(":") || /^\d*$/.test(host.slice(host.lastIndexOf(":") + 1));
+  if (!host.startsWith("[")) {
+    // Other schemes may list several hosts, each with its port.
+    const isHttp = scheme === "http" || scheme === "https";
+    const colon = isHttp ? host.indexOf(":") : host.lastIndexOf(":");
+    return colon < 0 || /^\d*$/.test(host.slice(colon + 1));
+  }
   const [, address = ""] = /^\[([^\]%]*)(?:%25[^\]]+)?\](?::\d*)?$/.exec(host) ?? [];
   return isIPv6(address);
 }
@@ -81,7 +61,10 @@ function parseUrl(text: string, isRequest: boolean): Url | undefined {
   const host = authority.slice(authority.lastIndexOf("@") + 1);
   const user = authority.slice(0, authority.length - host.length);
   const isValid =
-    isHost(host) && userCharacters.test(user) && !badEscape.test(user) && !badEscape.test(path);
+    isHost(host, scheme) &&
+    userCharacters.test(user) &&
+    !badEscape.test(user) &&
+    !badEscape.test(path);
   return isValid ? { scheme, host: unescaped(host).toString(), path, query } : undefined;
 }
 
@@ -111,38 +94,31 @@ function queryOf({ query }: Url): CelInput {
   return new Map([...pairs].map(([name, all]) => [name, all.map(([, value]) => value)]));
 }
 
-/** The library has no custom types, so a URL is a map whose content makes equal URLs equal. */
-const urls = new WeakMap<CelMap, Url>();
+const urls = new OpaqueType<Url & { readonly text: string }>("kubernetes.URL", {
+  identify: ({ scheme, text }) => scheme + text.slice(scheme.length),
+});
+
+export function isUrl(text: string): boolean {
+  return parseUrl(text, true) !== undefined;
+}
 
 function toUrl(text: string): CelMap {
   const [main, fragment] = cut(text, "#");
-  const isValid = parseUrl(text, true) !== undefined && !badEscape.test(fragment);
+  const isValid = isUrl(text) && !badEscape.test(fragment);
   const url = isValid ? parseUrl(main, false) : undefined;
   if (url === undefined) throw new Error("URL parse error during conversion from string");
-  const value = celMap(new Map([["url", url.scheme + text.slice(url.scheme.length)]]));
-  urls.set(value, url);
-  return value;
+  return urls.wrap({ ...url, text });
 }
 
-const getters: Readonly<Record<string, (url: Url) => CelInput>> = {
-  getScheme: ({ scheme }) => scheme,
-  getHost: ({ host }) => host,
-  getHostname: hostnameOf,
-  getPort: portOf,
-  getEscapedPath: escapedPathOf,
-  getQuery: queryOf,
-};
-
-export const networkFunctions: readonly CelFunc[] = [
-  celFunc("isIP", [STRING], BOOL, isAddress),
-  celFunc("isCIDR", [STRING], BOOL, isPrefix),
-  celFunc("isURL", [STRING], BOOL, (text) => parseUrl(text, true) !== undefined),
-  celFunc("url", [STRING], MAP, toUrl),
-  ...Object.entries(getters).map(([name, get]) =>
-    celMethod(name, MAP, [], DYN, function () {
-      const url = urls.get(this);
-      if (url === undefined) throw new Error(`no such overload: ${name}`);
-      return get(url);
-    }),
-  ),
+export const urlFunctions: readonly CelFunc[] = [
+  celFunc("isURL", [STRING], BOOL, isUrl),
+  celFunc("url", [STRING], DYN, toUrl),
+  ...urls.getters({
+    getScheme: ({ scheme }) => scheme,
+    getHost: ({ host }) => host,
+    getHostname: hostnameOf,
+    getPort: portOf,
+    getEscapedPath: escapedPathOf,
+    getQuery: queryOf,
+  }),
 ];
