@@ -20,9 +20,13 @@ function moduleDirectory(name: string): string {
 
 const api = moduleDirectory("k8s.io/api");
 const machinery = moduleDirectory("k8s.io/apimachinery");
+const extensions = moduleDirectory("k8s.io/apiextensions-apiserver");
+const aggregator = moduleDirectory("k8s.io/kube-aggregator");
 
 const types = new Map<string, GoType>([
   ...readPackage(`${machinery}/pkg/apis/meta/v1`, "meta"),
+  ...readPackage(`${extensions}/pkg/apis/apiextensions/v1`, "apiextensions.v1"),
+  ...readPackage(`${aggregator}/pkg/apis/apiregistration/v1`, "apiregistration.v1"),
   ...globSync("*/v[0-9]*", { cwd: api }).flatMap((path) => [
     ...readPackage(`${api}/${path}`, path.replace("/", ".")),
   ]),
@@ -49,12 +53,10 @@ function reach(name: string): void {
   reached.add(name);
   for (const field of type.fields) {
     const [, , declared = ""] = followAliases(field).split(":");
-    reach(declared.replaceAll(/[*?[\]{}]/g, ""));
+    for (const one of declared.replaceAll(/[*?[\]{}]/g, "").split("|")) reach(one);
   }
 }
-/** Their types are in other Go modules. */
-const untypedKinds = new Set(["APIService", "CustomResourceDefinition"]);
-for (const kind of builtInKinds) if (!untypedKinds.has(kind.kind)) reach(typeName(kind));
+for (const kind of builtInKinds) reach(typeName(kind));
 reach("meta.DeleteOptions");
 // The request bodies of subresources.
 reach("autoscaling.v1.Scale");

@@ -15,11 +15,17 @@ export interface GoType {
   readonly isAtomic: boolean;
 }
 
-/** Types with their own JSON encoding. */
+const schema = "apiextensions.v1.JSONSchemaProps";
+
+/** Types with their own JSON encoding. `|` separates the two forms that a value can have. */
 const special: Readonly<Record<string, string>> = {
   "resource.Quantity": "quantity",
   "intstr.IntOrString": "intOrString",
   "runtime.RawExtension": "raw",
+  "apiextensions.v1.JSON": "raw",
+  [`${schema}OrArray`]: `${schema}|[${schema}]`,
+  [`${schema}OrBool`]: `${schema}|bool`,
+  [`${schema}OrStringArray`]: `${schema}|[string]`,
   "meta.Time": "time",
   "meta.MicroTime": "microTime",
   "meta.FieldsV1": "fieldsV1",
@@ -49,7 +55,7 @@ export function readPackage(directory: string, name: string): ReadonlyMap<string
     aliases.set(`${name}.${type}`, resolve(type));
   }
   const found = new Map<string, GoType>();
-  const structs = /((?:^\/\/.*\n)*)^type (\w+) struct \{\n([\s\S]*?)^\}/gm;
+  const structs = /((?:^\/\/.*\n)*)^type (\w+) struct(?:\{\}| \{\n([\s\S]*?)^\})/gm;
   for (const [, comment = "", type = "", body = ""] of source.matchAll(structs)) {
     const isAtomic = comment.includes("+structType=atomic");
     found.set(`${name}.${type}`, { fields: readFields(body, resolve), isAtomic });

@@ -40,7 +40,8 @@ function* placesIn(type: string, parents: readonly Field[] = []): Generator<Plac
     yield { parents, field, siblings: {} };
     const siblings = given[type];
     if (siblings !== undefined && !(field.name in siblings)) yield { parents, field, siblings };
-    if (field.holds !== "map") yield* placesIn(field.type, [...parents, field]);
+    const isRecursive = parents.some((parent) => parent.type === field.type);
+    if (field.holds !== "map" && !isRecursive) yield* placesIn(field.type, [...parents, field]);
   }
 }
 
@@ -66,11 +67,13 @@ test("a blank or null field shows what an absent one shows, except for a pointer
   for (const kind of builtInKinds) {
     for (const place of placesIn(typeName(kind))) {
       const absent = withDefaults(kind, objectWith(place));
-      if (valueAt(place, absent) === undefined) continue;
+      if ((valueAt(place, absent) ?? null) === null) continue;
       const { parents, field } = place;
       const path = [kind.kind, ...parents.map(({ name }) => name), field.name].join(".");
       checked.push(path);
-      for (const blank of [null, ...zerosOf(field)]) {
+      // An empty name is not the zero value of a port.
+      const blanks = zerosOf(field).filter((zero) => zero !== "" || valueAt(place, absent) !== 0);
+      for (const blank of [null, ...blanks]) {
         const shown = withDefaults(kind, objectWith(place, blank));
         const stays = field.isPointer && blank !== null;
         const isRight = stays ? valueAt(place, shown) === blank : isSame(shown, absent);
@@ -83,7 +86,7 @@ test("a blank or null field shows what an absent one shows, except for a pointer
   expect(checked).toContain("Job.spec.backoffLimit");
 });
 
-test("so do the fields of a definition, whose type is not in the schema", () => {
+test("so do the names of a definition, which depend on its kind", () => {
   const kind = builtInKind("CustomResourceDefinition");
   const spec = { names: { kind: "A", singular: "", listKind: null }, conversion: null };
   expect(withDefaults(kind, { spec })).toEqual(

@@ -4,59 +4,14 @@
  */
 
 import { defaultNames } from "../kinds/established.ts";
-import type { Kind } from "../kinds/kind.ts";
 import { isObject, type Json, type JsonObject, plainText } from "../values/json.ts";
+import { amountOf } from "../values/quantity.ts";
 import { at, listAt, objectAt, textAt } from "../values/read.ts";
-import { jobSpec, matching, withTypeDefaults } from "./type-defaults.ts";
+import { qualityOfService, withPodResources } from "./pod-resources.ts";
+import { jobSpec, withTypeDefaults } from "./type-defaults.ts";
 
-const pending = { status: { phase: "Pending" } };
-const withLoadBalancer = { status: { loadBalancer: {} } };
-const empty = { status: {} };
-
-const emptyNodeStatus = {
-  daemonEndpoints: { kubeletEndpoint: { Port: 0 } },
-  nodeInfo: {
-    architecture: "",
-    bootID: "",
-    containerRuntimeVersion: "",
-    kernelVersion: "",
-    kubeProxyVersion: "",
-    kubeletVersion: "",
-    machineID: "",
-    operatingSystem: "",
-    osImage: "",
-    systemUUID: "",
-  },
-};
-
-const parts: Readonly<Record<string, JsonObject>> = {
-  Node: { spec: {} },
-  Namespace: { spec: {} },
-  NetworkPolicy: { spec: {} },
-  Pod: pending,
-  PersistentVolumeClaim: pending,
-  PersistentVolume: pending,
-  Service: withLoadBalancer,
-  Ingress: withLoadBalancer,
-  StatefulSet: empty,
-  "HorizontalPodAutoscaler/v1": { status: { currentReplicas: 0, desiredReplicas: 0 } },
-  "HorizontalPodAutoscaler/v2": { status: { currentMetrics: null, desiredReplicas: 0 } },
-  DaemonSet: empty,
-  PodDisruptionBudget: empty,
-  Deployment: empty,
-  Job: empty,
-  CronJob: empty,
-  ReplicaSet: empty,
-  ReplicationController: empty,
-  ResourceQuota: empty,
-  CSINode: empty,
-  DeviceTaintRule: empty,
-};
-
-/** The `spec` and `status` to show if the manifest has none. */
-export function emptyParts({ kind, version }: Kind): JsonObject {
-  return parts[kind] ?? parts[`${kind}/${version}`] ?? {};
-}
+export const nameLabel = "kubernetes.io/metadata.name";
+export const templateGenerationKey = "deprecated.daemonset.template.generation";
 
 type Defaults = Readonly<Record<string, (object: JsonObject) => JsonObject>>;
 
@@ -67,30 +22,46 @@ export const decodingDefaults: Defaults = {
   StatefulSet: claimDefaults,
   DaemonSet: daemonSetDefaults,
   Job: (job) => ({ ...job, spec: withTypeDefaults(objectAt(job, "spec"), jobSpec) }),
+  ReplicationController: withTemplateLabels,
   CustomResourceDefinition: definitionDefaults,
-  MutatingAdmissionPolicy: (policy) => matchDefaults(policy, "matchConstraints"),
-  MutatingAdmissionPolicyBinding: (binding) => matchDefaults(binding, "matchResources"),
 };
 
 /** Added afterwards, by admission or by allocation. No client owns these fields. */
 export const serverDefaults: Defaults = {
-  Namespace: withPhase,
-  Node: nodeDefaults,
+  Namespace: namespaceDefaults,
+  HorizontalPodAutoscaler: withCurrentMetrics,
+  DeviceTaintRule: (rule) => withSpec(rule, { taint: timed(at(rule, "spec", "taint"), rule) }),
+  ResourceSlice: withTimedTaints,
   Pod: admitPod,
   Job: jobDefaults,
-  PersistentVolumeClaim: (claim) => protectedBy("kubernetes.io/pvc-protection", claim),
+  PersistentVolumeClaim: (claim) =>
+    protectedBy("kubernetes.io/pvc-protection", withDataSources(claim)),
   PersistentVolume: (volume) => protectedBy("kubernetes.io/pv-protection", volume),
 };
 
 /** Defaults that apply to a Pod, but not to a Pod template. */
 function podDefaults(pod: JsonObject): JsonObject {
-  const spec = objectAt(pod, "spec");
-  const containers = listAt(spec, "containers").map(withRequests);
-  return { ...pod, spec: { enableServiceLinks: true, ...spec, containers } };
+  const spec: JsonObject = { enableServiceLinks: true, containers: [], ...objectAt(pod, "spec") };
+  for (const field of ["containers", "initContainers"].filter((name) => name in spec)) {
+    const containers = listAt(spec, field).map(withRequests);
+    spec[field] = spec["hostNetwork"] === true ? containers.map(withHostPorts) : containers;
+  }
+  if (amountOf(spec["terminationGracePeriodSeconds"]) < 0)
+    spec["terminationGracePeriodSeconds"] = 1;
+  return { ...pod, spec };
+}
+
+/** On the host's network, every port of a container is one of the host. */
+function withHostPorts(container: Json): Json {
+  if (!isObject(container) || container["ports"] === undefined) return container;
+  const ports = listAt(container, "ports").map((port) =>
+    isObject(port) ? { hostPort: port["containerPort"], ...port } : port,
+  );
+  return { ...container, ports };
 }
 
 function admitPod(pod: JsonObject): JsonObject {
-  const spec = objectAt(pod, "spec");
+  const spec = withPodResources(objectAt(pod, "spec"));
   const priority =
     spec["priorityClassName"] === undefined
       ? { priority: 0, preemptionPolicy: "PreemptLowerPriority" }
@@ -107,10 +78,8 @@ function admitPod(pod: JsonObject): JsonObject {
       tolerations: [...tolerations, ...missing],
     },
     status: {
-      qosClass: qualityOfService([
-        ...listAt(spec, "containers"),
-        ...listAt(spec, "initContainers").map(withRequests),
-      ]),
+      phase: "Pending",
+      qosClass: qualityOfService(spec),
       ...objectAt(pod, "status"),
     },
   };
@@ -138,30 +107,23 @@ function claimDefaults(set: JsonObject): JsonObject {
   const spec = objectAt(set, "spec");
   const templates = listAt(spec, "volumeClaimTemplates");
   if (templates.length === 0) return set;
-  const claim = { apiVersion: "v1", kind: "PersistentVolumeClaim", status: { phase: "Pending" } };
+  const claim = { apiVersion: "v1", kind: "PersistentVolumeClaim" };
   const volumeClaimTemplates = templates.map((one) => (isObject(one) ? { ...claim, ...one } : one));
   return { ...set, spec: { ...spec, volumeClaimTemplates } };
-}
-
-/** A Node's allocatable resources default to its capacity. */
-function nodeDefaults(node: JsonObject): JsonObject {
-  const status = objectAt(node, "status");
-  const { capacity } = status;
-  const allocatable = capacity === undefined ? {} : { allocatable: capacity };
-  return { ...node, status: { ...emptyNodeStatus, ...allocatable, ...status } };
 }
 
 function withNameLabel(namespace: JsonObject): JsonObject {
   const metadata = objectAt(namespace, "metadata");
   const name = textAt(metadata, "name") ?? "";
-  const labels = { "kubernetes.io/metadata.name": name, ...objectAt(metadata, "labels") };
+  const labels = { ...objectAt(metadata, "labels"), [nameLabel]: name };
   return { ...namespace, metadata: { ...metadata, labels } };
 }
 
-function withPhase(namespace: JsonObject): JsonObject {
+function namespaceDefaults(namespace: JsonObject): JsonObject {
   const isTerminating = at(namespace, "metadata", "deletionTimestamp") !== undefined;
   const phase = isTerminating ? "Terminating" : "Active";
-  return { ...namespace, status: { ...objectAt(namespace, "status"), phase } };
+  const spec = { finalizers: ["kubernetes"], ...objectAt(namespace, "spec") };
+  return { ...namespace, spec, status: { ...objectAt(namespace, "status"), phase } };
 }
 
 /** The DaemonSet controller still reads this deprecated annotation. */
@@ -169,7 +131,7 @@ function daemonSetDefaults(set: JsonObject): JsonObject {
   const metadata = objectAt(set, "metadata");
   const generation = plainText(metadata["generation"] ?? 1);
   const annotations = {
-    "deprecated.daemonset.template.generation": generation,
+    [templateGenerationKey]: generation,
     ...objectAt(metadata, "annotations"),
   };
   return { ...set, metadata: { ...metadata, annotations } };
@@ -179,7 +141,7 @@ function daemonSetDefaults(set: JsonObject): JsonObject {
 function jobDefaults(job: JsonObject): JsonObject {
   const spec = objectAt(job, "spec");
   const uid = at(job, "metadata", "uid") ?? "";
-  if (spec["manualSelector"] === true) return job;
+  if (spec["manualSelector"] === true) return withTemplateLabels(job);
   const name = at(job, "metadata", "name") ?? "";
   const own: JsonObject = {
     "batch.kubernetes.io/controller-uid": uid,
@@ -194,13 +156,20 @@ function jobDefaults(job: JsonObject): JsonObject {
       metadata: { ...metadata, labels: { ...own, ...objectAt(metadata, "labels") } },
     };
   };
-  const selector = { matchLabels: { "batch.kubernetes.io/controller-uid": uid } };
-  const template = labelled(objectAt(spec, "template"));
-  const metadata = {
-    labels: objectAt(template, "metadata", "labels"),
-    ...objectAt(job, "metadata"),
+  const matchLabels = {
+    "batch.kubernetes.io/controller-uid": uid,
+    ...objectAt(spec, "selector", "matchLabels"),
   };
-  return { ...job, metadata, spec: { selector, ...spec, template } };
+  const selector = { ...objectAt(spec, "selector"), matchLabels };
+  const template = labelled(objectAt(spec, "template"));
+  return withTemplateLabels({ ...job, spec: { ...spec, selector, template } });
+}
+
+/** An object without labels of its own has those of its template. */
+function withTemplateLabels(object: JsonObject): JsonObject {
+  const labels = at(object, "spec", "template", "metadata", "labels");
+  if (labels === undefined) return object;
+  return { ...object, metadata: { labels, ...objectAt(object, "metadata") } };
 }
 
 /**
@@ -217,42 +186,38 @@ function protectedBy(finalizer: string, object: JsonObject): JsonObject {
 }
 
 function definitionDefaults(definition: JsonObject): JsonObject {
-  const spec = objectAt(definition, "spec");
-  const names = defaultNames(objectAt(spec, "names"));
-  return {
-    ...definition,
-    spec: {
-      ...spec,
-      conversion: spec["conversion"] ?? { strategy: "None" },
-      names,
-    },
-  };
+  return withSpec(definition, { names: defaultNames(objectAt(definition, "spec", "names")) });
 }
 
-/** A Pod's QoS class. */
-function qualityOfService(containers: readonly Json[]): string {
-  const names = ["cpu", "memory"];
-  const isSet = (part: string): boolean =>
-    containers.some((one) => names.some((name) => at(one, "resources", part, name) !== undefined));
-  if (!isSet("requests") && !isSet("limits")) return "BestEffort";
-  const isGuaranteed = containers.every((one) =>
-    names.every((name) => {
-      const limit = at(one, "resources", "limits", name);
-      return limit !== undefined && limit === at(one, "resources", "requests", name);
-    }),
+/** Each of the two fields defaults to the other, but only the newer one can name a namespace. */
+function withDataSources(claim: JsonObject): JsonObject {
+  const { dataSource, dataSourceRef } = objectAt(claim, "spec");
+  const source = dataSource ?? dataSourceRef;
+  if (source === undefined || textAt(source, "namespace") !== undefined) return claim;
+  return withSpec(claim, { dataSource: source, dataSourceRef: dataSourceRef ?? source });
+}
+
+function withSpec(object: JsonObject, fields: JsonObject): JsonObject {
+  return { ...object, spec: { ...objectAt(object, "spec"), ...fields } };
+}
+
+function withCurrentMetrics(autoscaler: JsonObject): JsonObject {
+  if (autoscaler["apiVersion"] === "autoscaling/v1") return autoscaler;
+  return { ...autoscaler, status: { currentMetrics: null, ...objectAt(autoscaler, "status") } };
+}
+
+/** A cluster records the time of the write. A read must show the same time whenever it is made. */
+function timed(taint: Json | undefined, object: JsonObject): JsonObject {
+  const created = textAt(object, "metadata", "creationTimestamp");
+  return { ...(created === undefined ? {} : { timeAdded: created }), ...objectAt(taint) };
+}
+
+function withTimedTaints(slice: JsonObject): JsonObject {
+  if (at(slice, "spec", "devices") === undefined) return slice;
+  const devices = listAt(slice, "spec", "devices").map((device) =>
+    isObject(device) && device["taints"] !== undefined
+      ? { ...device, taints: listAt(device, "taints").map((taint) => timed(taint, slice)) }
+      : device,
   );
-  return isGuaranteed ? "Guaranteed" : "Burstable";
-}
-
-/**
- * The validating kinds have the same type, but get no defaults. The field is atomic, so an apply
- * that earlier releases accepted would conflict with them.
- */
-function matchDefaults(object: JsonObject, field: string): JsonObject {
-  const given = at(object, "spec", field);
-  if (!isObject(given)) return object;
-  const match = { ...matching(), ...given };
-  for (const rules of ["resourceRules", "excludeResourceRules"].filter((name) => name in given))
-    match[rules] = listAt(given, rules).map((rule) => ({ scope: "*", ...objectAt(rule) }));
-  return { ...object, spec: { ...objectAt(object, "spec"), [field]: match } };
+  return withSpec(slice, { devices });
 }

@@ -3,14 +3,16 @@
  * fields.
  */
 
-import { jsonFieldsOf } from "../schema/schema.ts";
-import { type JsonObject, omit } from "../values/json.ts";
-import { listAt, objectAt, textAt } from "../values/read.ts";
+import { isSame, type JsonObject, mapValues, omit } from "../values/json.ts";
+import { at, listAt, objectAt, textAt } from "../values/read.ts";
+import { shownPullPolicyOf } from "./pull-policy.ts";
 
 /** Derives defaults from an object that already has its constant defaults. */
 type Computed = (object: JsonObject) => JsonObject;
 
 export const jobSpec = "specification of a Job";
+
+const maxInt32 = 2 ** 31 - 1;
 
 const fixed: Readonly<Record<string, JsonObject>> = {
   "core.v1.PodSpec": {
@@ -23,7 +25,6 @@ const fixed: Readonly<Record<string, JsonObject>> = {
   "core.v1.Container": {
     terminationMessagePath: "/dev/termination-log",
     terminationMessagePolicy: "File",
-    resources: {},
   },
   "core.v1.ContainerPort": { protocol: "TCP" },
   "core.v1.Probe": {
@@ -40,9 +41,7 @@ const fixed: Readonly<Record<string, JsonObject>> = {
   "core.v1.ProjectedVolumeSource": { defaultMode: 420 },
   "core.v1.ServiceAccountTokenProjection": { expirationSeconds: 3600 },
   "core.v1.HostPathVolumeSource": { type: "" },
-  "core.v1.ResourceFieldSelector": { divisor: "0" },
-  "scheduling.v1.PriorityClass": { value: 0, preemptionPolicy: "PreemptLowerPriority" },
-  "networking.v1.NetworkPolicySpec": { podSelector: {} },
+  "scheduling.v1.PriorityClass": { preemptionPolicy: "PreemptLowerPriority" },
   "core.v1.ObjectFieldSelector": { apiVersion: "v1" },
   "core.v1.ServiceSpec": { type: "ClusterIP", sessionAffinity: "None" },
   "core.v1.ServicePort": { protocol: "TCP" },
@@ -54,12 +53,14 @@ const fixed: Readonly<Record<string, JsonObject>> = {
   },
   "core.v1.ReplicationControllerSpec": { replicas: 1 },
   "core.v1.Secret": { type: "Opaque" },
-  "core.v1.NamespaceSpec": { finalizers: ["kubernetes"] },
+  "core.v1.SessionAffinityConfig": { clientIP: {} },
+  "core.v1.ClientIPConfig": { timeoutSeconds: 10_800 },
+  "core.v1.PersistentVolumeStatus": { phase: "Pending" },
+  "core.v1.PersistentVolumeClaimStatus": { phase: "Pending" },
   "apps.v1.DeploymentSpec": {
     replicas: 1,
     revisionHistoryLimit: 10,
     progressDeadlineSeconds: 600,
-    strategy: {},
   },
   "apps.v1.DeploymentStrategy": { type: "RollingUpdate" },
   "apps.v1.RollingUpdateDeployment": { maxSurge: "25%", maxUnavailable: "25%" },
@@ -69,42 +70,20 @@ const fixed: Readonly<Record<string, JsonObject>> = {
     replicas: 1,
     revisionHistoryLimit: 10,
     podManagementPolicy: "OrderedReady",
-    serviceName: "",
-    updateStrategy: {},
     persistentVolumeClaimRetentionPolicy: {},
   },
   "apps.v1.StatefulSetPersistentVolumeClaimRetentionPolicy": {
     whenDeleted: "Retain",
     whenScaled: "Retain",
   },
-  "apps.v1.DaemonSetSpec": { revisionHistoryLimit: 10, updateStrategy: {} },
+  "apps.v1.DaemonSetSpec": { revisionHistoryLimit: 10 },
   "apps.v1.DaemonSetUpdateStrategy": { type: "RollingUpdate" },
   "apps.v1.ReplicaSetSpec": { replicas: 1 },
-  // Go serializes these fields even if they are empty, and generated clients require them.
-  "meta.Condition": { message: "", reason: "", status: "" },
-  "apps.v1.StatefulSetStatus": { availableReplicas: 0, replicas: 0 },
-  "apps.v1.ReplicaSetStatus": { replicas: 0 },
-  "apps.v1.DaemonSetStatus": {
-    currentNumberScheduled: 0,
-    desiredNumberScheduled: 0,
-    numberMisscheduled: 0,
-    numberReady: 0,
-  },
-  "core.v1.ReplicationControllerStatus": { replicas: 0 },
-  "policy.v1.PodDisruptionBudgetStatus": {
-    currentHealthy: 0,
-    desiredHealthy: 0,
-    disruptionsAllowed: 0,
-    expectedPods: 0,
-  },
-  "core.v1.PodTemplateSpec": { metadata: {} },
-  "batch.v1.JobTemplateSpec": { metadata: {} },
+  "batch.v1.PodFailurePolicyOnPodConditionsPattern": { status: "True" },
   // These apply to a Job, but not to a CronJob's template.
   [jobSpec]: {
-    backoffLimit: 6,
     completionMode: "NonIndexed",
     suspend: false,
-    podReplacementPolicy: "TerminatingOrFailed",
     manualSelector: false,
   },
   "batch.v1.CronJobSpec": {
@@ -115,16 +94,6 @@ const fixed: Readonly<Record<string, JsonObject>> = {
   },
   "autoscaling.v2.HorizontalPodAutoscalerSpec": { minReplicas: 1 },
   "autoscaling.v1.HorizontalPodAutoscalerSpec": { minReplicas: 1 },
-  "autoscaling.v2.HorizontalPodAutoscalerBehavior": {
-    scaleUp: {
-      policies: [
-        { type: "Pods", value: 4, periodSeconds: 15 },
-        { type: "Percent", value: 100, periodSeconds: 15 },
-      ],
-      stabilizationWindowSeconds: 0,
-    },
-    scaleDown: { policies: [{ type: "Percent", value: 100, periodSeconds: 15 }] },
-  },
   "autoscaling.v2.HPAScalingRules": { selectPolicy: "Max" },
   "networking.v1.NetworkPolicyPort": { protocol: "TCP" },
   "storage.v1.StorageClass": { reclaimPolicy: "Delete", volumeBindingMode: "Immediate" },
@@ -142,11 +111,33 @@ const fixed: Readonly<Record<string, JsonObject>> = {
   "admissionregistration.v1.ValidatingWebhook": webhook(),
   "admissionregistration.v1.MutatingWebhook": { ...webhook(), reinvocationPolicy: "Never" },
   "admissionregistration.v1.MutatingAdmissionPolicySpec": { failurePolicy: "Fail" },
+  "admissionregistration.v1.ValidatingAdmissionPolicySpec": { failurePolicy: "Fail" },
+  "admissionregistration.v1.MatchResources": matching(),
   "admissionregistration.v1.RuleWithOperations": { scope: "*" },
+  "admissionregistration.v1.NamedRuleWithOperations": { scope: "*" },
   "admissionregistration.v1.ServiceReference": { port: 443 },
+  "apiextensions.v1.ServiceReference": { port: 443 },
+  "apiextensions.v1.CustomResourceDefinitionSpec": { conversion: { strategy: "None" } },
+  "apiregistration.v1.ServiceReference": { port: 443 },
+  "certificates.v1.PodCertificateRequestSpec": { maxExpirationSeconds: 86_400 },
+  "discovery.v1.EndpointPort": { name: "", protocol: "TCP" },
+  "flowcontrol.v1.FlowSchemaSpec": { matchingPrecedence: 1_000 },
+  "flowcontrol.v1.ExemptPriorityLevelConfiguration": {
+    nominalConcurrencyShares: 0,
+    lendablePercent: 0,
+  },
+  "flowcontrol.v1.LimitedPriorityLevelConfiguration": {
+    nominalConcurrencyShares: 30,
+    lendablePercent: 0,
+  },
+  "flowcontrol.v1.QueuingConfiguration": { handSize: 8, queues: 64, queueLengthLimit: 50 },
+  "networking.v1.IngressClassParametersReference": { scope: "Cluster" },
+  "resource.v1.ExactDeviceRequest": { allocationMode: "ExactCount" },
+  "resource.v1.DeviceSubRequest": { allocationMode: "ExactCount" },
+  "resource.v1.DeviceToleration": { operator: "Equal" },
 };
 
-export function matching(): JsonObject {
+function matching(): JsonObject {
   return { matchPolicy: "Equivalent", namespaceSelector: {}, objectSelector: {} };
 }
 
@@ -159,11 +150,11 @@ const computed: Readonly<Record<string, Computed>> = {
     const account = textAt(spec, "serviceAccountName") ?? textAt(spec, "serviceAccount");
     return account === undefined ? {} : { serviceAccountName: account, serviceAccount: account };
   },
-  "core.v1.Container": ({ image }) => ({
-    imagePullPolicy: typeof image === "string" && isLatest(image) ? "Always" : "IfNotPresent",
+  "core.v1.Container": (container) => ({
+    imagePullPolicy: shownPullPolicyOf(textAt(container, "image")),
   }),
   "core.v1.Volume": (volume) => (Object.keys(volume).length === 1 ? { emptyDir: {} } : {}),
-  "core.v1.ServicePort": ({ port }) => ({ targetPort: port }),
+  "core.v1.ServicePort": ({ port = 0 }) => ({ targetPort: port }),
   "core.v1.ServiceSpec": (spec) => {
     if (spec["type"] === "ExternalName") return {};
     const isExternal =
@@ -172,9 +163,7 @@ const computed: Readonly<Record<string, Computed>> = {
       listAt(spec, "externalIPs").length > 0;
     return {
       internalTrafficPolicy: "Cluster",
-      ...(spec["sessionAffinity"] === "ClientIP"
-        ? { sessionAffinityConfig: { clientIP: { timeoutSeconds: 10_800 } } }
-        : {}),
+      ...(spec["sessionAffinity"] === "ClientIP" ? { sessionAffinityConfig: {} } : {}),
       ...(isExternal ? { externalTrafficPolicy: "Cluster" } : {}),
       ...(spec["type"] === "LoadBalancer" ? { allocateLoadBalancerNodePorts: true } : {}),
     };
@@ -191,13 +180,18 @@ const computed: Readonly<Record<string, Computed>> = {
   "core.v1.LoadBalancerIngress": ({ ip }) => (ip === undefined ? {} : { ipMode: "VIP" }),
   "apps.v1.DaemonSetUpdateStrategy": ({ type }) =>
     type === "RollingUpdate" ? { rollingUpdate: {} } : {},
-  [jobSpec]: ({ completions, parallelism }) => ({
+  [jobSpec]: ({ completions, parallelism, backoffLimitPerIndex, podFailurePolicy }) => ({
+    backoffLimit: backoffLimitPerIndex === undefined ? 6 : maxInt32,
+    podReplacementPolicy: podFailurePolicy === undefined ? "TerminatingOrFailed" : "Failed",
     ...(completions === undefined && parallelism === undefined ? { completions: 1 } : {}),
     ...(parallelism === undefined ? { parallelism: 1 } : {}),
   }),
   "networking.v1.NetworkPolicySpec": (spec) => ({
     policyTypes: listAt(spec, "egress").length > 0 ? ["Ingress", "Egress"] : ["Ingress"],
   }),
+  "core.v1.NodeStatus": ({ capacity }) => (capacity === undefined ? {} : { allocatable: capacity }),
+  "resource.v1.ExactDeviceRequest": deviceCount,
+  "resource.v1.DeviceSubRequest": deviceCount,
   "rbac.v1.Subject": ({ kind }) =>
     kind === "User" || kind === "Group" ? { apiGroup: "rbac.authorization.k8s.io" } : {},
   "autoscaling.v2.HorizontalPodAutoscalerSpec": () => {
@@ -205,6 +199,10 @@ const computed: Readonly<Record<string, Computed>> = {
     return { metrics: [{ type: "Resource", resource: { name: "cpu", target } }] };
   },
 };
+
+function deviceCount({ allocationMode }: JsonObject): JsonObject {
+  return allocationMode === "ExactCount" ? { count: 1 } : {};
+}
 
 /**
  * A container's default limit is the maximum, and its default request that limit or the minimum.
@@ -220,35 +218,61 @@ function withLimits(item: JsonObject): JsonObject {
   return { ...item, default: limits, defaultRequest };
 }
 
-/** Whether the image has the tag `latest`, explicitly or by default. */
-function isLatest(image: string): boolean {
-  if (image.includes("@")) return false;
-  const tag = image.slice(image.lastIndexOf("/") + 1).split(":")[1];
-  return tag === undefined || tag === "latest";
+const scalingRules: Readonly<Record<string, JsonObject>> = {
+  scaleUp: {
+    policies: [
+      { type: "Pods", value: 4, periodSeconds: 15 },
+      { type: "Percent", value: 100, periodSeconds: 15 },
+    ],
+    stabilizationWindowSeconds: 0,
+  },
+  scaleDown: { policies: [{ type: "Percent", value: 100, periodSeconds: 15 }] },
+};
+
+/** Each direction has defaults of its own, although both have the same type. */
+function withScalingRules(behavior: JsonObject): JsonObject {
+  const filled = { ...behavior };
+  for (const [direction, defaults] of Object.entries(scalingRules)) {
+    const given = mapValues(objectAt(behavior, direction), (value) =>
+      value === null || isSame(value, []) ? undefined : value,
+    );
+    filled[direction] = { ...defaults, ...given };
+  }
+  return filled;
 }
 
-/**
- * Go serializes a condition's `status` even if it is empty, as it is after its manager has released
- * it.
- */
-function isStatusCondition(type: string): boolean {
-  return type.endsWith("Condition") && jsonFieldsOf(type)?.has("status") === true;
+/** `podIP` is the first of `podIPs`, and wins if they differ. */
+function withPodAddresses(status: JsonObject): JsonObject {
+  const first = at(listAt(status, "podIPs")[0], "ip");
+  const podIP = status["podIP"] ?? first;
+  if (podIP === undefined) return status;
+  return podIP === first ? { ...status, podIP } : { ...status, podIPs: [{ ip: podIP }] };
 }
+
+/** `podCIDR` is the first of `podCIDRs`, and wins if they differ. */
+function withNodeRanges(spec: JsonObject): JsonObject {
+  const [first] = listAt(spec, "podCIDRs");
+  const podCIDR = spec["podCIDR"] ?? first;
+  if (podCIDR === undefined) return spec;
+  return podCIDR === first ? { ...spec, podCIDR } : { ...spec, podCIDRs: [podCIDR] };
+}
+
+/** Defaults that reach into the fields which an object has, or replace them. */
+const rewrites: Readonly<Record<string, (object: JsonObject) => JsonObject>> = {
+  "autoscaling.v2.HorizontalPodAutoscalerBehavior": withScalingRules,
+  "core.v1.LimitRangeItem": withLimits,
+  "core.v1.NodeSpec": withNodeRanges,
+  "core.v1.PodStatus": withPodAddresses,
+  "core.v1.ServiceSpec": (spec) =>
+    spec["sessionAffinity"] === "ClientIP" ? spec : omit(spec, "sessionAffinityConfig"),
+};
 
 /** Adds the defaults of a type. Returns the same object if the type has none. */
 export function withTypeDefaults(object: JsonObject, type: string): JsonObject {
-  if (type === "core.v1.LimitRangeItem") return withLimits(object);
   if (type === "core.v1.EphemeralContainer") return withTypeDefaults(object, "core.v1.Container");
-  if (
-    type === "core.v1.ServiceSpec" &&
-    object["sessionAffinity"] !== "ClientIP" &&
-    "sessionAffinityConfig" in object
-  ) {
-    return withTypeDefaults(omit(object, "sessionAffinityConfig"), type);
-  }
-  const constant = fixed[type] ?? (isStatusCondition(type) ? { status: "" } : undefined);
+  const rewritten = rewrites[type]?.(object) ?? object;
+  const constant = fixed[type];
+  const filled = constant === undefined ? rewritten : { ...constant, ...rewritten };
   const compute = computed[type];
-  if (constant === undefined && compute === undefined) return object;
-  const filled = { ...constant, ...object };
   return compute === undefined ? filled : { ...compute(filled), ...filled };
 }

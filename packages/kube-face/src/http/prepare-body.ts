@@ -7,9 +7,10 @@ import {
   type FieldProblem,
   knownFields,
   unknownField,
+  withoutKnownProblems,
 } from "../schema/check-fields.ts";
 import { pruneCustom } from "../schema/custom-schema.ts";
-import { jsonFieldsOf, typeName } from "../schema/schema.ts";
+import { typeName } from "../schema/schema.ts";
 import { invalidValue } from "../validation/problems.ts";
 import { isList, isObject, type Json, type JsonObject, mapValues } from "../values/json.ts";
 import { objectAt, textAt } from "../values/read.ts";
@@ -29,7 +30,7 @@ export interface PreparedBody {
  *   warning or ignored.
  * @param verb Decides the status of an error. An applied configuration may never have unknown
  *   fields.
- * @param stored The object that the body replaces. The unknown fields that it has are kept.
+ * @param stored The object that the body replaces. Its unknown fields and invalid values are kept.
  * @throws ApiError
  */
 export function prepareBody(
@@ -41,7 +42,9 @@ export function prepareBody(
 ): PreparedBody {
   const kept = keptFields(kind, body, stored);
   const rest = withoutFields(body, kept);
-  const { known, problems } = kind.custom === undefined ? builtIn(kind, rest) : custom(kind, rest);
+  const { known, problems: all } =
+    kind.custom === undefined ? builtIn(kind, rest) : custom(kind, rest);
+  const problems = withoutKnownProblems(all, kind, stored);
   const subject = `${kind.kind} in version "${kind.version}" cannot be handled as a ${kind.kind}`;
   const fatal = problems.find(({ unknownPath }) => unknownPath === undefined);
   const refusal = (detail: string): ApiError =>
@@ -70,9 +73,6 @@ function builtIn(kind: Kind, body: JsonObject): Pruned {
   const type = typeName(kind);
   const problems = [...checkFields(body, type)];
   const known = withoutNulls(knownFields(body, type)) as JsonObject;
-  // The types of CustomResourceDefinition and APIService are not in the generated data, but their
-  // metadata is.
-  if (jsonFieldsOf(type) === undefined) return withCheckedMetadata({ known, problems });
   return { known, problems };
 }
 

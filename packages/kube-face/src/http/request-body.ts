@@ -1,6 +1,7 @@
 /** Parses request bodies: JSON, YAML, protobuf and patches. */
 
 import { readYaml, writeJson } from "@engenho/sdk";
+import { checkIntegerNotation } from "../schema/integer-notation.ts";
 import { readProtobuf } from "../schema/read-protobuf.ts";
 import { isObject, type Json, type JsonObject, parseJson } from "../values/json.ts";
 import { checkValue, tooDeep } from "../values/limits.ts";
@@ -37,8 +38,13 @@ export function unsupportedMediaType(accepted: Iterable<string>): ApiError {
   return new ApiError(415, "UnsupportedMediaType", message);
 }
 
-/** An empty body is read as `{}`. @throws ApiError */
-export async function readBody(request: ApiRequest): Promise<Json> {
+/**
+ * An empty body is read as `{}`.
+ *
+ * @param type The built-in type of the body, if it has one.
+ * @throws ApiError
+ */
+export async function readBody(request: ApiRequest, type?: string): Promise<Json> {
   const bytes = await request.bytes();
   if (bytes.length === 0) return {};
   const parsers = request.method === "PATCH" ? patchParsers : objectParsers;
@@ -47,6 +53,8 @@ export async function readBody(request: ApiRequest): Promise<Json> {
   try {
     const body = parse(bytes);
     checkValue(body);
+    if (type !== undefined && contentType(request) === "application/json")
+      checkIntegerNotation(decoder.decode(bytes), body, type);
     return body;
   } catch (error) {
     // The message of a SyntaxError quotes the body, which may be a Secret.

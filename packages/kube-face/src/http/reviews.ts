@@ -2,7 +2,13 @@
  * Answers access and token reviews. There is no RBAC: a client that can connect may do everything.
  */
 
-import type { JsonObject } from "../values/json.ts";
+import { builtInKind } from "../kinds/built-in-kinds.ts";
+import { typeName } from "../schema/schema.ts";
+import { type JsonObject, plainText } from "../values/json.ts";
+import { clientUser } from "./client-user.ts";
+import type { ApiRequest } from "./exchange.ts";
+import { prepareBody } from "./prepare-body.ts";
+import { asObject, readBody } from "./request-body.ts";
 
 const everything = ["*"];
 const rules = {
@@ -34,7 +40,7 @@ const reviews: Readonly<Record<string, JsonObject>> = {
   },
   "authentication.k8s.io/v1/selfsubjectreviews": {
     kind: "SelfSubjectReview",
-    status: { userInfo: { username: "engenho", groups: ["system:masters"] } },
+    status: { userInfo: clientUser },
   },
 };
 
@@ -44,4 +50,11 @@ export function reviewAt(path: string): JsonObject | undefined {
   const review = Object.hasOwn(reviews, name) ? reviews[name] : undefined;
   if (review === undefined) return undefined;
   return { apiVersion: name.slice(0, name.lastIndexOf("/")), metadata: {}, spec: {}, ...review };
+}
+
+/** The response does not depend on the body, but a malformed one is refused. @throws ApiError */
+export async function checkReview(review: JsonObject, request: ApiRequest): Promise<void> {
+  const kind = builtInKind(plainText(review["kind"]));
+  const body = asObject(await readBody(request, typeName(kind)));
+  prepareBody(kind, body, request.query.get("fieldValidation"));
 }

@@ -6,10 +6,13 @@
 import { randomBytes } from "node:crypto";
 import { builtInKind } from "../kinds/built-in-kinds.ts";
 import { isBuiltIn } from "../kinds/kind.ts";
-import { subresourcesOf } from "../kinds/subresources.ts";
+import { bodyKindOf, subresourcesOf } from "../kinds/subresources.ts";
 import { readObject } from "../resources/read-object.ts";
 import type { ObjectStore } from "../resources/object-store.ts";
+import { shownObject } from "../resources/shown-object.ts";
 import { writeObject } from "../resources/write-object.ts";
+import { checkUid } from "../resources/write-request.ts";
+import { typeName } from "../schema/schema.ts";
 import type { JsonObject } from "../values/json.ts";
 import { listAt, numberAt, objectAt, textAt } from "../values/read.ts";
 import { timestamp } from "../values/timestamp.ts";
@@ -22,6 +25,7 @@ import {
   jsonResponse,
   successStatus,
 } from "./exchange.ts";
+import { prepareBody } from "./prepare-body.ts";
 import { asObject, readBody } from "./request-body.ts";
 import { spansNamespaces, type Target } from "./target.ts";
 
@@ -63,7 +67,9 @@ export async function handleAction(
   const { store } = context;
   const { kind, namespace, name = "", subresource = "binding" } = target;
   if (request.method !== "POST" || spansNamespaces(target)) throw notAllowed();
-  const body = asObject(await readBody(request));
+  const bodyKind = bodyKindOf(kind, subresource);
+  const sent = asObject(await readBody(request, typeName(bodyKind)));
+  const { object: body } = prepareBody(bodyKind, sent, request.query.get("fieldValidation"));
   if (subresource === "eviction") {
     // Evicting a managed Pod would be a plain delete, which ignores the system's disruption
     // budgets.
@@ -76,8 +82,9 @@ export async function handleAction(
     await bindPod(store, pod, body, request.query.has("dryRun"));
   } else {
     refuseIfManaged(store, target, subresource);
-    if ((await readObject(store, kind, { namespace, name })) === undefined)
-      throw notFound(kind, name);
+    const account = await readObject(store, kind, { namespace, name });
+    if (account === undefined) throw notFound(kind, name);
+    checkUid(kind, body, shownObject(kind, account));
     return jsonResponse(201, issueToken(target, body));
   }
   return jsonResponse(201, { ...successStatus, code: 201 });
@@ -110,6 +117,7 @@ async function bindPod(
     verb: "internal",
     isDryRun,
     change: (pod = {}) => {
+      checkUid(kind, binding, pod);
       const assigned = textAt(pod, "spec", "nodeName");
       if (assigned !== undefined) {
         throw conflict(kind, name, `pod ${name} is already assigned to node "${assigned}"`);

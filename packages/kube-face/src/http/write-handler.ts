@@ -2,6 +2,7 @@
 
 import { randomInt } from "node:crypto";
 import { isBuiltIn, type Kind } from "../kinds/kind.ts";
+import { bodyKindOf } from "../kinds/subresources.ts";
 import { serverSideApply } from "../ownership/server-side-apply.ts";
 import { jsonPatch } from "../patches/json-patch.ts";
 import { mergePatch } from "../patches/merge-patch.ts";
@@ -9,10 +10,10 @@ import { strategicMergePatch } from "../patches/strategic-merge-patch.ts";
 import { writeManaged } from "../resources/managed-objects.ts";
 import { scaleAsConfiguration, scaleOf, withScale } from "../resources/scale.ts";
 import { writeObject } from "../resources/write-object.ts";
-import { commandManager, type WriteRequest } from "../resources/write-request.ts";
+import { checkIdentity, commandManager, type WriteRequest } from "../resources/write-request.ts";
 import { typeName } from "../schema/schema.ts";
-import { required } from "../validation/problems.ts";
-import { type Json, type JsonObject, withMetadata } from "../values/json.ts";
+import { checkNotNegative, required } from "../validation/problems.ts";
+import { type Json, type JsonObject, pick, withMetadata } from "../values/json.ts";
 import { at, listAt, textAt } from "../values/read.ts";
 import { workloadWarnings } from "../workloads/workload-warnings.ts";
 import { ApiError, badRequest, invalid, notAllowed } from "./api-error.ts";
@@ -52,7 +53,7 @@ export async function handleWrite(
   checkSubresourceIsWritable(target, management);
   checkWriteOptions(request, verb === "apply");
 
-  const body = await readBody(request);
+  const body = await readBody(request, typeName(bodyKindOf(kind, subresource)));
   const name = target.name ?? nameOf(kind, asObject(body));
   const sent = verb === "create" ? withMetadata(asObject(body), { name }) : body;
   const warnings = new Set<string>();
@@ -69,7 +70,7 @@ export async function handleWrite(
     repairs: subresource === undefined && (verb === "apply" || isClientSideApply(verb, body)),
     sentUid: textAt(body, "metadata", "uid"),
     change: isManaged
-      ? uncheckedChange(target, request, sent)
+      ? uncheckedChange(target, request, sent, warnings)
       : checkedChange(target, request, sent, warnings),
   };
   const result = await (isManaged ? writeManaged(store, write) : writeObject(store, write));
@@ -142,6 +143,8 @@ const maxLabelLength = 63;
 function nameOf(kind: Kind, body: JsonObject): string {
   const name = textAt(body, "metadata", "name");
   if (name !== undefined) return name;
+  // The generated name would hide a name or metadata of the wrong type.
+  prepareBody(kind, pick(body, "metadata"), "Ignore");
   const prefix = textAt(body, "metadata", "generateName");
   if (prefix === undefined) {
     throw invalid(kind, "", [required("metadata.name", "name or generateName is required")]);
@@ -163,14 +166,40 @@ function configuresWebhook(kind: Kind, object: JsonObject): boolean {
   );
 }
 
-/** The change that the body describes, without any checks. An apply gives its own manifest. */
-function uncheckedChange({ kind, subresource }: Target, request: ApiRequest, body: Json): Change {
+/**
+ * The change that the body describes. An apply gives its own manifest. Only a Scale is checked,
+ * because nothing of it but a number reaches the object.
+ */
+function uncheckedChange(
+  target: Target,
+  request: ApiRequest,
+  body: Json,
+  warnings: Set<string>,
+): Change {
+  const { kind, subresource } = target;
   const change: Change =
     verbOf(request) === "patch"
       ? (shown = {}) => asObject(patched(kind, contentType(request), shown, body))
       : () => asObject(body);
   if (subresource !== "scale") return change;
-  return (shown = {}) => withScale(kind, shown, change(scaleOf(kind, shown)));
+  return (shown = {}) =>
+    withScale(kind, shown, checkedScale(target, request, change(scaleOf(kind, shown)), warnings));
+}
+
+/** @throws ApiError */
+function checkedScale(
+  { kind: parent, namespace, name = "" }: Target,
+  request: ApiRequest,
+  scale: JsonObject,
+  warnings: Set<string>,
+): JsonObject {
+  const kind = bodyKindOf(parent, "scale");
+  const prepared = prepareBody(kind, scale, request.query.get("fieldValidation"), verbOf(request));
+  for (const warning of prepared.warnings) warnings.add(warning);
+  checkIdentity({ kind, namespace, name }, prepared.object);
+  const problems = checkNotNegative(prepared.object["spec"], "spec", ["replicas"]);
+  if (problems.length > 0) throw invalid(kind, name, problems);
+  return prepared.object;
 }
 
 /** The change that the body describes, with its fields checked against the kind's schema. */
@@ -189,7 +218,7 @@ function checkedChange(
     return prepared.object;
   };
   if (verbOf(request) !== "apply") {
-    const change = uncheckedChange(target, request, body);
+    const change = uncheckedChange(target, request, body, warnings);
     return (shown) => prepare(change(shown), shown);
   }
   const manager = managerOf(request);
@@ -199,9 +228,13 @@ function checkedChange(
     throw badRequest("metadata.managedFields must be nil");
   }
   const sent = withMetadata(asObject(body), { managedFields: undefined });
-  const configuration = prepare(subresource === "scale" ? scaleAsConfiguration(kind, sent) : sent);
+  const manifest =
+    subresource === "scale"
+      ? scaleAsConfiguration(kind, checkedScale(target, request, sent, warnings))
+      : sent;
   const writer = { kind, manager, subresource };
   return (shown) => {
+    const configuration = prepare(manifest, shown);
     const applied = serverSideApply(shown, configuration, writer, isTrue(query, "force"));
     if (shown === undefined) return applied;
     // Pruning leaves a null where it empties an object or a list. kube-apiserver keeps that null in

@@ -40,6 +40,14 @@ const special: Readonly<Record<string, readonly Subresource[]>> = {
   ],
 };
 
+/** The kind of a request's body, which for some subresources is not that of their object. */
+export function bodyKindOf(kind: Kind, subresource: string | undefined): Kind {
+  const body = subresourcesOf(kind).find(({ name }) => name === subresource)?.body;
+  if (body === undefined) return kind;
+  const { custom: _, ...rest } = kind;
+  return { ...rest, ...body };
+}
+
 export function subresourcesOf(kind: Kind): readonly Subresource[] {
   const subresources = kind.custom === undefined ? [...(special[kind.kind] ?? [])] : [];
   if (kind.hasStatus) subresources.push(status);

@@ -61,6 +61,7 @@ export function toServedVersion(kind: Kind, object: JsonObject): JsonObject {
 }
 
 const percentage = "targetCPUUtilizationPercentage";
+const defaultUtilization = 80;
 
 /**
  * autoscaling/v1 can express only the CPU metric. Other metrics and `behavior` are kept from the
@@ -93,7 +94,11 @@ function utilization(metric: Json): Json | undefined {
 
 function withPercentage(autoscaler: JsonObject): JsonObject {
   const spec = objectAt(autoscaler, "spec");
-  const wanted = listAt(spec, "metrics").filter(isObject).map(utilization).find(Boolean);
+  const metrics = listAt(spec, "metrics");
+  const wanted =
+    metrics.length === 0
+      ? (spec[percentage] ?? defaultUtilization)
+      : metrics.filter(isObject).map(utilization).find(Boolean);
   const rest = omit(spec, "metrics", "behavior");
   return {
     ...autoscaler,

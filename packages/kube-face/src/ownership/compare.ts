@@ -31,6 +31,21 @@ export function withDeclaredParents(set: FieldSet, shape: Shape, isMember = fals
   );
 }
 
+/** Makes the owner of a part the owner of the whole, where a schema has made a field atomic. */
+export function withAtomicFields(set: FieldSet, shape: Shape): FieldSet {
+  const [first] = set.children.keys();
+  if (first === undefined) return set;
+  const isAtomic = first.startsWith("f:") ? shape.isAtomic === true : shape.itemStep === undefined;
+  if (isAtomic) return leaf;
+  return nodeOf(
+    set.isMember,
+    [...set.children].map(([step, child]) => [
+      step,
+      withAtomicFields(child, childShape(shape, step)),
+    ]),
+  );
+}
+
 export interface Comparison {
   /** Fields that were added or modified. */
   readonly changed: FieldSet;

@@ -91,7 +91,8 @@ export function pathsOf(set: FieldSet, prefix = ""): readonly string[] {
   ];
 }
 
-function stepText(step: string): string {
+/** One step as messages show it. */
+export function stepText(step: string): string {
   const text = step.slice(2);
   if (step.startsWith("f:")) return `.${text}`;
   const keys = step.startsWith("k:") ? parseJson(text) : undefined;

@@ -1,10 +1,11 @@
 /** Reads and writes `metadata.managedFields`, which records the manager that owns each field. */
 
 import { apiVersionOf, type Kind } from "../kinds/kind.ts";
+import { schemaOf } from "../schema/custom-schema.ts";
 import { isObject, type Json, type JsonObject } from "../values/json.ts";
 import { listAt, textAt } from "../values/read.ts";
 import { timestamp } from "../values/timestamp.ts";
-import { type Comparison, compare } from "./compare.ts";
+import { type Comparison, compare, withAtomicFields } from "./compare.ts";
 import {
   decodeFieldSet,
   difference,
@@ -57,6 +58,13 @@ export function decodeEntries(list: readonly Json[]): readonly Entry[] | undefin
 
 export function entriesOf(object: JsonObject | undefined): readonly Entry[] {
   return decodeEntries(listAt(object, "metadata", "managedFields")) ?? [];
+}
+
+/** Adapts the entries to the kind's schema, which may have changed since they were recorded. */
+export function inCurrentSchema(entries: readonly Entry[], kind: Kind): readonly Entry[] {
+  if (kind.custom === undefined || schemaOf(kind) === undefined) return entries;
+  const shape = shapeOf(kind);
+  return entries.map((entry) => ({ ...entry, fields: withAtomicFields(entry.fields, shape) }));
 }
 
 /**
@@ -154,7 +162,9 @@ export function recordUpdate(
   after: JsonObject,
 ): readonly Entry[] {
   const comparison = compareFor(writer, before, after);
-  const remaining = entries.map((entry) => afterChange(entry, comparison));
+  const remaining = inCurrentSchema(entries, writer.kind).map((entry) =>
+    afterChange(entry, comparison),
+  );
   if (isEmptySet(comparison.changed)) return remaining;
   const isOwn = (entry: Entry): boolean => isEntryOf(entry, writer, "Update");
   const kept = remaining.filter(isOwn).map(({ fields }) => fields);

@@ -3,7 +3,9 @@
  * last owner omits it.
  */
 
+import { withDecodingDefaults } from "../defaults/with-defaults.ts";
 import { ApiError } from "../http/api-error.ts";
+import { commandManager } from "../resources/write-request.ts";
 import {
   canonicalJson,
   isList,
@@ -35,12 +37,14 @@ import {
   encodeEntries,
   type Entry,
   entriesOf,
+  inCurrentSchema,
   isEntryOf,
   newEntry,
   ownableBy,
   type Writer,
 } from "./managed-fields.ts";
 import { merge, prune } from "./merge.ts";
+import { checkRepeatedKeys } from "./repeated-keys.ts";
 import { hasOwner } from "./scale-entries.ts";
 import { partsOf, type Shape, shapeOf } from "./shape.ts";
 
@@ -63,8 +67,11 @@ export function serverSideApply(
   force: boolean,
 ): JsonObject {
   const shape = shapeOf(writer.kind);
-  const entries = entriesOf(live);
+  const entries = inCurrentSchema(entriesOf(live), writer.kind);
   const previous = entries.find((entry) => isEntryOf(entry, writer, "Apply"));
+  // `engenho apply` stands for a create as well, which accepts repeated keys.
+  if (writer.manager !== commandManager)
+    checkRepeatedKeys(writer.kind, configuration, live, previous?.fields);
   const applied = ownableBy(writer, fieldsIn(configuration, shape));
   const others = entries.filter((entry) => entry !== previous);
   const isScale = writer.subresource === "scale";
@@ -87,7 +94,13 @@ export function serverSideApply(
     }
   }
 
-  const comparison = compareFor(writer, current, result);
+  const changes = compareFor(writer, current, result);
+  const shared = others.map(({ fields }) => intersection(changes.changed, fields));
+  const repeated = intersection(union(shared), previous?.fields ?? emptySet);
+  const comparison = {
+    ...changes,
+    changed: difference(changes.changed, restoredByDefaults(repeated, writer, current, result)),
+  };
   const conflicts = others
     .map((entry) => ({ ...entry, fields: intersection(entry.fields, comparison.changed) }))
     .filter(({ fields }) => !isEmptySet(fields));
@@ -111,6 +124,21 @@ export function serverSideApply(
   ]);
   if (writer.manager === "kubectl") result = withLastApplied(result, configuration);
   return withMetadata(result, { managedFields });
+}
+
+/**
+ * Those of the fields that have their current value again once the result has its defaults. Two
+ * managers that share an atomic field thus keep applying it after a release adds a default to it.
+ */
+function restoredByDefaults(
+  fields: FieldSet,
+  writer: Writer,
+  current: JsonObject,
+  result: JsonObject,
+): FieldSet {
+  if (isEmptySet(fields) || writer.kind.custom !== undefined) return emptySet;
+  const { changed } = compareFor(writer, current, withDecodingDefaults(writer.kind, result));
+  return difference(fields, changed);
 }
 
 /**

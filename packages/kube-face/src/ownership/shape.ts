@@ -35,6 +35,8 @@ const untyped: Shape = {};
 export interface Part {
   readonly value: Json;
   readonly shape: Shape;
+  /** Whether several items of the list have this key. The value is then the list of those. */
+  readonly isRepeated?: boolean;
 }
 
 export function shapeOf(kind: Kind): Shape {
@@ -74,7 +76,9 @@ export function partsOf(value: Json | undefined, shape: Shape): Map<string, Part
     const isUnique = items.length === 1;
     parts.set(
       step,
-      isUnique ? { value: items[0] ?? null, shape: itemShape } : { value: items, shape: untyped },
+      isUnique
+        ? { value: items[0] ?? null, shape: itemShape }
+        : { value: items, shape: untyped, isRepeated: true },
     );
   }
   return parts;

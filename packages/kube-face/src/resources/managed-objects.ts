@@ -21,6 +21,7 @@ import { shownObject } from "./shown-object.ts";
 import {
   canCreate,
   checkIdentity,
+  checkNoUid,
   checkVersion,
   type WriteRequest,
   type WriteResult,
@@ -74,6 +75,7 @@ async function tryWrite(store: ObjectStore, request: WriteRequest): Promise<Writ
   const current = isRepair ? undefined : await readObject(store, kind, request);
   const isNew = current === undefined;
   if (isNew && !canCreate(request)) throw notFound(kind, name);
+  if (isNew && !isRepair && !store.keepsUids) checkNoUid(request);
   if (!isNew && verb === "create") throw alreadyExists(kind, name);
   const shown = current && shownObject(kind, current);
   const desired = request.change(shown);

@@ -3,7 +3,7 @@
  */
 
 import type { Kind } from "../kinds/kind.ts";
-import type { Json, JsonObject } from "../values/json.ts";
+import { type Json, type JsonObject, withMetadata } from "../values/json.ts";
 import { at, numberAt, objectAt, textAt } from "../values/read.ts";
 import { labelsText, selectorText } from "../tables/column.ts";
 
@@ -56,9 +56,12 @@ export function scaleOf(kind: Kind, object: JsonObject): JsonObject {
 /** Returns the object with the replica count of the Scale. */
 export function withScale(kind: Kind, object: JsonObject, scale: JsonObject): JsonObject {
   const replicas = numberAt(scale, "spec", "replicas");
-  // The Scale's resourceVersion is a precondition for the object.
-  const version = at(scale, "metadata", "resourceVersion") ?? "";
-  return put(put(object, ["metadata", "resourceVersion"], version), replicasPathOf(kind), replicas);
+  // The Scale's resourceVersion and uid are preconditions for the object.
+  const preconditions = {
+    resourceVersion: at(scale, "metadata", "resourceVersion") ?? "",
+    uid: textAt(scale, "metadata", "uid") ?? at(object, "metadata", "uid"),
+  };
+  return put(withMetadata(object, preconditions), replicasPathOf(kind), replicas);
 }
 
 function put(object: JsonObject, [step = "", ...rest]: readonly string[], value: Json): JsonObject {

@@ -2,6 +2,7 @@
 
 import { randomUUID } from "node:crypto";
 import type { CachedObject } from "../cache/cached-object.ts";
+import { withStoredDefaults } from "../defaults/late-defaults.ts";
 import { badRequest } from "../http/api-error.ts";
 import { isUnconvertible, toStorageVersion } from "../kinds/custom-versions.ts";
 import { apiVersionOf, isBuiltIn, type Kind } from "../kinds/kind.ts";
@@ -20,6 +21,7 @@ import {
 import { at, numberAt, objectAt, textAt } from "../values/read.ts";
 import { timestamp } from "../values/timestamp.ts";
 import { withoutBlankConflicts } from "./blank-updates.ts";
+import { withServerValues } from "./server-values.ts";
 import { shownObject } from "./shown-object.ts";
 import { pinChangedDefaults, stripDefaults } from "./strip-defaults.ts";
 import { type WriteRequest, writesStatus } from "./write-request.ts";
@@ -36,7 +38,17 @@ const groupsWithGeneration = new Set([
   "policy",
   "scheduling.k8s.io",
 ]);
-const kindsWithGeneration = new Set(["DeviceTaintRule", "Pod", "ReplicationController"]);
+const kindsWithGeneration = new Set([
+  "DeviceClass",
+  "DeviceTaintRule",
+  "EndpointSlice",
+  "Pod",
+  "PodTemplate",
+  "ReplicationController",
+  "ResourceSlice",
+]);
+/** The exceptions in those groups. */
+const kindsWithoutGeneration = new Set(["ControllerRevision", "IPAddress", "ServiceCIDR"]);
 
 /** The metadata that only the server sets. */
 export const serverMetadataFields: readonly string[] = [
@@ -82,12 +94,12 @@ export function toStored(
       ? toStoredVersion(kind, object, before)
       : toStorageVersion(kind, object);
   const generation = generationOf(request, stored, current);
-  if (generation === undefined || request.isRestored !== true)
-    return withMetadata(stored, { generation });
   // Controllers compare it with the `observedGeneration` of the status that has come back.
-  return withMetadata(stored, {
-    generation: Math.max(generation, numberAt(desired, "metadata", "generation")),
+  const restored = request.isRestored === true ? numberAt(desired, "metadata", "generation") : 0;
+  const counted = withMetadata(stored, {
+    generation: generation && Math.max(generation, restored),
   });
+  return withServerValues(counted, request, current);
 }
 
 /**
@@ -116,15 +128,16 @@ function contentOf(kind: Kind, desired: JsonObject, current: CachedObject | unde
   // A schema's defaults can change, and existing objects must keep the old ones. So these defaults
   // are stored.
   if (kind.custom !== undefined) return withCustomDefaults(desired, schemaOf(kind));
-  if (current === undefined) return desired;
+  const completed = withStoredDefaults(kind, desired, current?.stored);
+  if (current === undefined) return completed;
   const before = toServedVersion(kind, current.stored);
   const shown = shownObject(kind, current);
-  const edited = withoutBlankConflicts(kind, desired, shown, before);
+  const edited = withoutBlankConflicts(kind, completed, shown, before);
   const stripped = stripDefaults(edited, shown, before) as JsonObject;
   const redefaulted = shownObject(kind, { ...current, stored: toStoredVersion(kind, stripped) });
   const metadata = { ...objectAt(stripped, "metadata") };
-  // A Job shows its template's labels only while it has none of its own.
-  if (kind.kind === "Job" && metadata["labels"] !== undefined) {
+  // These kinds show their template's labels only while they have none of their own.
+  if (["Job", "ReplicationController"].includes(kind.kind) && metadata["labels"] !== undefined) {
     metadata["labels"] = at(desired, "metadata", "labels");
   }
   const pinned = pinChangedDefaults(stripped, edited, redefaulted) as JsonObject;
@@ -185,7 +198,7 @@ function generationOf(
   const { kind } = request;
   const hasGeneration =
     kind.custom !== undefined ||
-    groupsWithGeneration.has(kind.group) ||
+    (groupsWithGeneration.has(kind.group) && !kindsWithoutGeneration.has(kind.kind)) ||
     kindsWithGeneration.has(kind.kind);
   if (!hasGeneration) return undefined;
   if (current === undefined) return 1;
@@ -207,5 +220,6 @@ function specOf(kind: Kind, object: CachedObject): JsonObject {
     isBeingDeleted: at(shown, "metadata", "deletionTimestamp") !== undefined,
     // A Deployment's annotations are copied to its ReplicaSets.
     annotations: kind.kind === "Deployment" ? at(shown, "metadata", "annotations") : undefined,
+    labels: isBuiltIn(kind, "EndpointSlice") ? at(shown, "metadata", "labels") : undefined,
   };
 }

@@ -79,7 +79,10 @@ export function writesStatus({ subresource }: WriteRequest): boolean {
 }
 
 /** @throws ApiError If the body names another object than the URL does. */
-export function checkIdentity({ kind, namespace, name }: WriteRequest, desired: JsonObject): void {
+export function checkIdentity(
+  { kind, namespace, name }: ObjectKey & { readonly kind: Kind },
+  desired: JsonObject,
+): void {
   const metadata = objectAt(desired, "metadata");
   if (metadata["name"] !== name) {
     throw badRequest(
@@ -103,6 +106,33 @@ export function checkIdentity({ kind, namespace, name }: WriteRequest, desired: 
   }
 }
 
+/**
+ * A uid is a precondition, which an object that is gone cannot meet. Only a create ignores it, and
+ * `engenho apply`, which brings exports back.
+ *
+ * @throws ApiError
+ */
+export function checkNoUid({ kind, name, verb, manager, sentUid }: WriteRequest): void {
+  if (sentUid === undefined || verb === "create") return;
+  if (verb === "update") throw uidConflict(kind, name, sentUid, "");
+  if (manager === commandManager) return;
+  const reason = `uid mismatch: the provided object specified uid ${sentUid}, and no existing object was found`;
+  throw conflict(kind, name, reason);
+}
+
+/** @throws ApiError If the request body has a uid, and it is not that of the object. */
+export function checkUid(kind: Kind, body: JsonObject, shown: JsonObject): void {
+  const uid = textAt(body, "metadata", "uid");
+  const currentUid = textAt(shown, "metadata", "uid") ?? "";
+  if (uid === undefined || uid === currentUid) return;
+  throw uidConflict(kind, textAt(shown, "metadata", "name") ?? "", uid, currentUid);
+}
+
+function uidConflict(kind: Kind, name: string, uid: string, currentUid: string): ApiError {
+  const reason = `Precondition failed: UID in precondition: ${uid}, UID in object meta: ${currentUid}`;
+  return conflict(kind, name, reason);
+}
+
 /** @throws ApiError If the body's resourceVersion or uid does not fit the current object. */
 export function checkVersion(
   { kind, name, verb, subresource, isDryRun }: WriteRequest,
@@ -124,10 +154,5 @@ export function checkVersion(
   } else if (version !== textAt(shown, "metadata", "resourceVersion")) {
     throw conflict(kind, name);
   }
-  const uid = textAt(desired, "metadata", "uid");
-  const currentUid = textAt(shown, "metadata", "uid");
-  if (uid !== undefined && uid !== currentUid) {
-    const reason = `Precondition failed: UID in precondition: ${uid}, UID in object meta: ${currentUid}`;
-    throw conflict(kind, name, reason);
-  }
+  checkUid(kind, desired, shown);
 }

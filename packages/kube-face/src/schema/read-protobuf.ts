@@ -77,17 +77,17 @@ function readObject(bytes: Uint8Array, type: string, depth: number): JsonObject 
 }
 
 function addField(object: JsonObject, field: Field, wire: WireValue, depth: number): void {
-  const { name, type, holds } = field;
+  const { name, holds } = field;
   if (holds === "map") {
     const entry = new Map(readWire(bytesOf(wire)));
     const key = decoder.decode(bytesOf(entry.get(1)));
-    const value = readValue(entry.get(2) ?? new Uint8Array(), type, depth);
+    const value = readItem(entry.get(2) ?? new Uint8Array(), field, depth);
     checkKey(key);
     const map = (object[name] ??= {}) as JsonObject;
     if (value !== undefined) map[key] = value;
     return;
   }
-  const value = readValue(wire, type, depth);
+  const value = readItem(wire, field, depth);
   if (value === undefined) return;
   if (holds === "list") {
     const list = (object[name] ??= []) as Json[];
@@ -95,6 +95,16 @@ function addField(object: JsonObject, field: Field, wire: WireValue, depth: numb
   } else if (name === "") Object.assign(object, value);
   // Go sends the zero value of a non-pointer field even if it was never set.
   else if (field.isPointer || !isEmpty(value)) object[name] = value;
+}
+
+/** A value that can have two forms is a message with one field for each. */
+function readItem(wire: WireValue, { type, alternative }: Field, depth: number): Json | undefined {
+  if (alternative === undefined) return readValue(wire, type, depth);
+  const parts = [...readWire(bytesOf(wire))];
+  const read = (number: number, as: string): readonly Json[] =>
+    parts.filter(([one]) => one === number).map(([, part]) => readValue(part, as, depth) ?? null);
+  if (alternative === "bool") return read(2, type)[0] ?? read(1, "bool")[0];
+  return read(1, type)[0] ?? read(2, alternative.slice(1, -1));
 }
 
 function isEmpty(value: Json): boolean {

@@ -14,6 +14,8 @@ export interface Field {
   readonly name: string;
   /** A scalar, a special type such as `quantity`, or the name of a struct. */
   readonly type: string;
+  /** Another type that the value can have instead, such as `bool` or `[string]`. */
+  readonly alternative: string | undefined;
   /** A `map` has string keys. */
   readonly holds: "one" | "list" | "map";
   /** Whether the field is a pointer in Go, so that a zero value differs from an absent one. */
@@ -86,12 +88,13 @@ function readField(text: string): Field {
   const isOptional = declared.startsWith("?");
   const full = isPointer || isOptional ? declared.slice(1) : declared;
   const holds = full.startsWith("[") ? "list" : full.startsWith("{") ? "map" : "one";
-  const type = holds === "one" ? full : full.slice(1, -1);
+  const [type = "", alternative] = (holds === "one" ? full : full.slice(1, -1)).split("|");
   const isWhole = owned === "atomic" || (holds === "one" && isAtomicType(type));
   return {
     number: Number(number),
     name,
     type,
+    alternative,
     holds,
     isPointer,
     isOptional,

@@ -49,7 +49,9 @@ function* checkPorts(ports: readonly Json[], path: string): Problems {
   for (const [index, port] of ports.entries()) {
     const name = textAt(port, "name");
     if (name !== undefined) yield* checkPortName(`${path}[${index}].name`, name);
-    yield* checkPort(`${path}[${index}].containerPort`, at(port, "containerPort"));
+    const field = `${path}[${index}].containerPort`;
+    if (at(port, "containerPort") === 0) yield required(field);
+    else yield* checkPort(field, at(port, "containerPort"));
     yield* checkProtocol(`${path}[${index}].protocol`, at(port, "protocol"));
   }
 }

@@ -2,10 +2,9 @@
 
 import type { InvalidField } from "../http/api-error.ts";
 import type { Json } from "../values/json.ts";
-import { checkOneOf, invalidValue, required } from "./problems.ts";
+import { checkOneOf, invalidValue } from "./problems.ts";
 
 export function checkPort(field: string, port: Json | undefined): readonly InvalidField[] {
-  if (port === undefined) return [required(field)];
   if (typeof port !== "number" || (port >= 1 && port <= 65_535)) return [];
   return [invalidValue(field, port, "must be between 1 and 65535, inclusive")];
 }

@@ -68,7 +68,7 @@ export function checkRequired(
   path: string,
   detail?: string,
 ): readonly InvalidField[] {
-  return at(object, ...path.split(".")) === undefined ? [required(path, detail)] : [];
+  return (at(object, ...path.split(".")) ?? "") === "" ? [required(path, detail)] : [];
 }
 
 /** @param path A dotted path such as `spec.selector`. */

@@ -2,7 +2,8 @@
 
 import { type Json, plainText } from "./json.ts";
 
-const syntax = /^([+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][+-]?\d+)?)([numkMGTPE]|[KMGTPE]i)?$/;
+/** Go takes a number without digits for zero, as in the `Mi` that an empty template value leaves. */
+const syntax = /^([+-]?\d*(?:\.\d*)?)(?:([eE][+-]?\d+)|([numkMGTPE]|[KMGTPE]i))?$/;
 /** Suffixes for powers of 1,000, starting at 1,000 to the power of -3. */
 const decimal = ["n", "u", "m", "", "k", "M", "G", "T", "P", "E"];
 /** Powers of 1,024. */
@@ -10,7 +11,15 @@ const binary = ["", "Ki", "Mi", "Gi", "Ti", "Pi", "Ei"];
 
 /** Returns NaN if the value is not a quantity. */
 export function amountOf(quantity: Json | undefined): number {
-  const [, number, suffix = ""] = syntax.exec(plainText(quantity).trim()) ?? [];
+  // Go trims the text without unescaping it, so a tab or a line break makes it invalid.
+  const text = JSON.stringify(plainText(quantity)).slice(1, -1).trim();
+  const [, digits, exponent = "", suffix = ""] = syntax.exec(text) ?? [];
+  if (digits === undefined || text === "") return Number.NaN;
+  if (!/\d/.test(digits)) {
+    return /^[PE]i$/.test(suffix) || Number(exponent.slice(1)) < -9 ? Number.NaN : 0;
+  }
+  if (Math.abs(Number(exponent.slice(1))) >= 2 ** 63) return Number.NaN;
+  const number = digits + exponent;
   if (suffix.endsWith("i")) return Number(number) * 1_024 ** binary.indexOf(suffix);
   // Rounded, so that 700m and 0.7 are equal.
   return Number((Number(number) * 1_000 ** (decimal.indexOf(suffix) - 3)).toPrecision(15));
@@ -33,4 +42,11 @@ export function canonicalQuantity(quantity: Json): string {
   const scaled = decimal.map((_, index) => Number((amount / 1_000 ** (index - 3)).toPrecision(15)));
   const power = scaled.findLastIndex(Number.isInteger);
   return power < 0 ? text : `${scaled[power]}${decimal[power]}`;
+}
+
+/** Rounds a quantity away from zero to whole thousandths. Returns any other value unchanged. */
+export function roundedToMillis(quantity: Json): Json {
+  const millis = Number((amountOf(quantity) * 1_000).toPrecision(15));
+  if (!Number.isFinite(millis) || Number.isInteger(millis)) return quantity;
+  return canonicalQuantity(`${Math.sign(millis) * Math.ceil(Math.abs(millis))}m`);
 }

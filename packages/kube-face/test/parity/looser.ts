@@ -80,24 +80,21 @@ export function looserTests(simulated: Client, real: Client): void {
     expect(statuses).toEqual({ here: 200, cluster: 422 });
   });
 
-  test("a second manager's apply of the same ValidatingAdmissionPolicyBinding", async () => {
+  test("a repeated apply of a shared atomic field that has a default", async () => {
     const name = uniqueName("binding");
     const apiVersion = "admissionregistration.k8s.io/v1";
-    const spec = {
-      policyName: "none",
-      validationActions: ["Warn"],
-      matchResources: { matchPolicy: "Exact" },
-    };
-    const binding = {
+    const path = `/apis/${apiVersion}/validatingadmissionpolicybindings/${name}`;
+    const binding = (matchResources: object) => ({
       apiVersion,
       kind: "ValidatingAdmissionPolicyBinding",
       metadata: { name },
-      spec,
-    };
-    const path = `/apis/${apiVersion}/validatingadmissionpolicybindings/${name}`;
+      spec: { policyName: "none", validationActions: ["Warn"], matchResources },
+    });
+    const complete = binding({ matchPolicy: "Exact", namespaceSelector: {}, objectSelector: {} });
     const statuses = await statusesOf(async (client) => {
-      await apply(client, path, binding);
-      return apply(client, path, binding, "b");
+      await apply(client, path, complete);
+      await apply(client, path, complete, "b");
+      return apply(client, path, binding({ matchPolicy: "Exact" }));
     });
     expect(statuses).toEqual({ here: 200, cluster: 409 });
   });

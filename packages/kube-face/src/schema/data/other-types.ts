@@ -34,6 +34,30 @@ admissionregistration.v1.ValidatingWebhookConfiguration 1:metadata:?meta.ObjectM
 admissionregistration.v1.Validation 1:expression:string 2:message:?string 3:reason:*string 4:messageExpression:?string
 admissionregistration.v1.Variable atomic 1:name:string 2:expression:string
 admissionregistration.v1.WebhookClientConfig 3:url:*string 1:service:*admissionregistration.v1.ServiceReference 2:caBundle:?bytes
+apiextensions.v1.CustomResourceColumnDefinition 1:name:string 2:type:string 3:format:?string 4:description:?string 5:priority:?int32 6:jsonPath:string
+apiextensions.v1.CustomResourceConversion 1:strategy:string 2:webhook:*apiextensions.v1.WebhookConversion
+apiextensions.v1.CustomResourceDefinition 1:metadata:?meta.ObjectMeta 2:spec:apiextensions.v1.CustomResourceDefinitionSpec 3:status:?apiextensions.v1.CustomResourceDefinitionStatus
+apiextensions.v1.CustomResourceDefinitionCondition 1:type:string 2:status:string 3:lastTransitionTime:?time 4:reason:?string 5:message:?string 6:observedGeneration:?int64
+apiextensions.v1.CustomResourceDefinitionNames 1:plural:string 2:singular:?string 3:shortNames:?[string] 4:kind:string 5:listKind:?string 6:categories:?[string]
+apiextensions.v1.CustomResourceDefinitionSpec 1:group:string 3:names:apiextensions.v1.CustomResourceDefinitionNames 4:scope:string 7:versions:[apiextensions.v1.CustomResourceDefinitionVersion] 9:conversion:*apiextensions.v1.CustomResourceConversion 10:preserveUnknownFields:?bool
+apiextensions.v1.CustomResourceDefinitionStatus 1:conditions:[apiextensions.v1.CustomResourceDefinitionCondition]::type 2:acceptedNames:apiextensions.v1.CustomResourceDefinitionNames 3:storedVersions:[string] 4:observedGeneration:?int64
+apiextensions.v1.CustomResourceDefinitionVersion 1:name:string 2:served:bool 3:storage:bool 7:deprecated:?bool 8:deprecationWarning:*string 4:schema:*apiextensions.v1.CustomResourceValidation 5:subresources:*apiextensions.v1.CustomResourceSubresources 6:additionalPrinterColumns:?[apiextensions.v1.CustomResourceColumnDefinition] 9:selectableFields:?[apiextensions.v1.SelectableField]
+apiextensions.v1.CustomResourceSubresourceScale 1:specReplicasPath:string 2:statusReplicasPath:string 3:labelSelectorPath:*string
+apiextensions.v1.CustomResourceSubresourceStatus
+apiextensions.v1.CustomResourceSubresources 1:status:*apiextensions.v1.CustomResourceSubresourceStatus 2:scale:*apiextensions.v1.CustomResourceSubresourceScale
+apiextensions.v1.CustomResourceValidation 1:openAPIV3Schema:*apiextensions.v1.JSONSchemaProps
+apiextensions.v1.ExternalDocumentation 1:description:?string 2:url:?string
+apiextensions.v1.JSONSchemaProps 1:id:?string 2:$schema:?string 3:$ref:*string 4:description:?string 5:type:?string 6:format:?string 7:title:?string 8:default:*raw 9:maximum:*double 10:exclusiveMaximum:?bool 11:minimum:*double 12:exclusiveMinimum:?bool 13:maxLength:*int64 14:minLength:*int64 15:pattern:?string 16:maxItems:*int64 17:minItems:*int64 18:uniqueItems:?bool 19:multipleOf:*double 20:enum:?[raw] 21:maxProperties:*int64 22:minProperties:*int64 23:required:?[string] 24:items:*apiextensions.v1.JSONSchemaProps|[apiextensions.v1.JSONSchemaProps] 25:allOf:?[apiextensions.v1.JSONSchemaProps] 26:oneOf:?[apiextensions.v1.JSONSchemaProps] 27:anyOf:?[apiextensions.v1.JSONSchemaProps] 28:not:*apiextensions.v1.JSONSchemaProps 29:properties:?{apiextensions.v1.JSONSchemaProps} 30:additionalProperties:*apiextensions.v1.JSONSchemaProps|bool 31:patternProperties:?{apiextensions.v1.JSONSchemaProps} 32:dependencies:?{apiextensions.v1.JSONSchemaProps|[string]} 33:additionalItems:*apiextensions.v1.JSONSchemaProps|bool 34:definitions:?{apiextensions.v1.JSONSchemaProps} 35:externalDocs:*apiextensions.v1.ExternalDocumentation 36:example:*raw 37:nullable:?bool 38:x-kubernetes-preserve-unknown-fields:*bool 39:x-kubernetes-embedded-resource:?bool 40:x-kubernetes-int-or-string:?bool 41:x-kubernetes-list-map-keys:?[string] 42:x-kubernetes-list-type:*string 43:x-kubernetes-map-type:*string 44:x-kubernetes-validations:?[apiextensions.v1.ValidationRule]:rule:rule
+apiextensions.v1.SelectableField 1:jsonPath:string
+apiextensions.v1.ServiceReference 1:namespace:string 2:name:string 3:path:*string 4:port:*int32
+apiextensions.v1.ValidationRule 1:rule:string 2:message:?string 3:messageExpression:?string 4:reason:*string 5:fieldPath:?string 6:optionalOldSelf:*bool
+apiextensions.v1.WebhookClientConfig 3:url:*string 1:service:*apiextensions.v1.ServiceReference 2:caBundle:?bytes
+apiextensions.v1.WebhookConversion 2:clientConfig:*apiextensions.v1.WebhookClientConfig 3:conversionReviewVersions:[string]
+apiregistration.v1.APIService 1:metadata:?meta.ObjectMeta 2:spec:?apiregistration.v1.APIServiceSpec 3:status:?apiregistration.v1.APIServiceStatus
+apiregistration.v1.APIServiceCondition 1:type:string 2:status:string 3:lastTransitionTime:?time 4:reason:?string 5:message:?string
+apiregistration.v1.APIServiceSpec 1:service:*apiregistration.v1.ServiceReference 2:group:?string 3:version:?string 4:insecureSkipTLSVerify:?bool 5:caBundle:?bytes 7:groupPriorityMinimum:int32 8:versionPriority:int32
+apiregistration.v1.APIServiceStatus 1:conditions:?[apiregistration.v1.APIServiceCondition]:type:type
+apiregistration.v1.ServiceReference 1:namespace:?string 2:name:?string 3:port:*int32
 apps.v1.ControllerRevision 1:metadata:?meta.ObjectMeta 2:data:raw 3:revision:int64
 apps.v1.DaemonSet 1:metadata:?meta.ObjectMeta 2:spec:?apps.v1.DaemonSetSpec 3:status:?apps.v1.DaemonSetStatus
 apps.v1.DaemonSetCondition 1:type:string 2:status:string 3:lastTransitionTime:?time 4:reason:?string 5:message:?string
