@@ -7,6 +7,7 @@ import { createInMemoryBackend } from "@engenho/sdk";
 import { etcd, kubeApiserver, serverForTests, startControlPlane } from "@engenho/testbed";
 import { afterAll, describe } from "vitest";
 import { createKubeFace } from "../../src/index.ts";
+import { applyRefusalTests } from "./apply-refusals.ts";
 import { applyTests } from "./apply.ts";
 import { blankTests } from "./blanks.ts";
 import { celFunctionTests } from "./cel-functions.ts";
@@ -14,8 +15,10 @@ import { celLibraryTests } from "./cel-libraries.ts";
 import { celParserTests } from "./cel-parsers.ts";
 import { Client } from "./client.ts";
 import { customResourceTests } from "./custom-resources.ts";
+import { decodingTests } from "./decoding.ts";
 import { definitionTests } from "./definitions.ts";
 import { differentialTests } from "./differential.ts";
+import { generatedTests } from "./generated/generated.ts";
 import { looserTests } from "./looser.ts";
 import { managedTests } from "./managed.ts";
 import { mistakeTests } from "./mistakes.ts";
@@ -23,7 +26,9 @@ import { orphanTests } from "./orphans.ts";
 import { patchTests } from "./patches.ts";
 import { recentApiTests } from "./recent-api.ts";
 import { retentionTests } from "./retention.ts";
+import { serverValueTests } from "./server-values.ts";
 import { serviceTests } from "./services.ts";
+import { uidTests } from "./uids.ts";
 import { wireTests } from "./wire.ts";
 
 const server = await serverForTests(kubeApiserver);
@@ -51,6 +56,7 @@ for (const [name, client] of Object.entries({ "this server": simulated, "kube-ap
     });
     describe("server-side apply", () => {
       applyTests(client);
+      applyRefusalTests(client);
     });
     describe("custom resources", () => {
       customResourceTests(client);
@@ -67,6 +73,15 @@ for (const [name, client] of Object.entries({ "this server": simulated, "kube-ap
     });
     describe("recent additions", () => {
       recentApiTests(client);
+    });
+    describe("malformed values", () => {
+      decodingTests(client);
+    });
+    describe("values that the server decides", () => {
+      serverValueTests(client);
+    });
+    describe("uids", () => {
+      uidTests(client);
     });
     describe("blank fields", () => {
       blankTests(client);
@@ -86,6 +101,7 @@ for (const [name, client] of Object.entries({ "this server": simulated, "kube-ap
 describe.skipIf(!plane)("both servers", () => {
   differentialTests(simulated, real);
   celParserTests(simulated, real);
+  generatedTests(simulated, real);
 });
 describe.skipIf(!plane)("looser than a cluster", () => {
   looserTests(simulated, real);
