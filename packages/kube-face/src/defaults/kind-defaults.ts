@@ -4,6 +4,7 @@
  */
 
 import { defaultNames } from "../kinds/established.ts";
+import { withGoEscapes } from "../values/go-json.ts";
 import { isObject, type Json, type JsonObject, plainText } from "../values/json.ts";
 import { amountOf } from "../values/quantity.ts";
 import { at, listAt, objectAt, textAt } from "../values/read.ts";
@@ -23,6 +24,7 @@ export const decodingDefaults: Defaults = {
   DaemonSet: daemonSetDefaults,
   Job: (job) => ({ ...job, spec: withTypeDefaults(objectAt(job, "spec"), jobSpec) }),
   ReplicationController: withTemplateLabels,
+  ControllerRevision: withComparableData,
   CustomResourceDefinition: definitionDefaults,
 };
 
@@ -135,6 +137,15 @@ function daemonSetDefaults(set: JsonObject): JsonObject {
     ...objectAt(metadata, "annotations"),
   };
   return { ...set, metadata: { ...metadata, annotations } };
+}
+
+/**
+ * Controllers compare these bytes with a template that they serialize. If an `&&` differs in its
+ * escapes, they add revisions and replace Pods without end.
+ */
+function withComparableData(revision: JsonObject): JsonObject {
+  const { data } = revision;
+  return data === undefined ? revision : { ...revision, data: withGoEscapes(data) };
 }
 
 /** Adds the generated selector and labels, which contain the Job's uid. */

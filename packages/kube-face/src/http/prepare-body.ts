@@ -10,7 +10,7 @@ import {
   withoutKnownProblems,
 } from "../schema/check-fields.ts";
 import { pruneCustom } from "../schema/custom-schema.ts";
-import { typeName } from "../schema/schema.ts";
+import { jsonFieldsOf, typeName } from "../schema/schema.ts";
 import { invalidValue } from "../validation/problems.ts";
 import { isList, isObject, type Json, type JsonObject, mapValues } from "../values/json.ts";
 import { objectAt, textAt } from "../values/read.ts";
@@ -72,7 +72,7 @@ interface Pruned {
 function builtIn(kind: Kind, body: JsonObject): Pruned {
   const type = typeName(kind);
   const problems = [...checkFields(body, type)];
-  const known = withoutNulls(knownFields(body, type)) as JsonObject;
+  const known = withoutNulls(knownFields(body, type), type) as JsonObject;
   return { known, problems };
 }
 
@@ -97,8 +97,15 @@ function undeclaredField(kind: Kind, body: JsonObject, path: string): ApiError {
   return new ApiError(500, "", message);
 }
 
-function withoutNulls(value: Json): Json {
-  if (isList(value)) return value.map(withoutNulls);
+/** Free-form data keeps its nulls, except a schema's default, which a cluster prunes before use. */
+function withoutNulls(value: Json, type = ""): Json {
+  if (type === "raw") return value;
+  if (isList(value)) return value.map((item) => withoutNulls(item, type));
   if (!isObject(value)) return value;
-  return mapValues(value, (child) => (child === null ? undefined : withoutNulls(child)));
+  return mapValues(value, (child, name) => {
+    if (child === null) return undefined;
+    const field = name === "default" ? undefined : jsonFieldsOf(type)?.get(name);
+    if (field?.holds !== "map" || !isObject(child)) return withoutNulls(child, field?.type);
+    return mapValues(child, (item) => (item === null ? undefined : withoutNulls(item, field.type)));
+  });
 }

@@ -12,6 +12,7 @@ import { applyPatch, definition, definitions, mergePatch } from "../support.ts";
 export interface Reply {
   readonly status: number;
   readonly body: JsonObject;
+  readonly text: string;
   readonly warnings: readonly string[];
 }
 
@@ -41,6 +42,7 @@ export class Client {
     return {
       status: response.statusCode ?? 0,
       body: content.startsWith("{") ? (parseJson(content) as JsonObject) : { message: content },
+      text: content,
       warnings: response.headersDistinct["warning"] ?? [],
     };
   }

@@ -55,6 +55,17 @@ export function serverValueTests(client: Client): void {
     expect(changed.body["status"]).toEqual({ loadBalancer: {} });
   });
 
+  test("a ControllerRevision's data has the bytes that a controller compares it with", async () => {
+    const name = uniqueName("revision");
+    const revisions = "/apis/apps/v1/namespaces/default/controllerrevisions";
+    const data = { command: ["a && b > c"], sources: null };
+    await client.ok("POST", revisions, { metadata: { name }, data });
+    await client.patch(`${revisions}/${name}`, { metadata: { labels: { a: "b" } } });
+    expect((await client.send("GET", `${revisions}/${name}`)).text).toContain(
+      String.raw`"data":{"command":["a \u0026\u0026 b \u003e c"],"sources":null}`,
+    );
+  });
+
   const jobSpecWith = async (spec: object) => {
     const template = { spec: { ...podSpec(), restartPolicy: "Never" } };
     const job = { metadata: { name: "a" }, spec: { template, ...spec } };

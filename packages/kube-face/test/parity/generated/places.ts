@@ -66,9 +66,8 @@ export function withValue(
   if (field === undefined) return object;
   if (rest.length === 0 && value !== undefined) return { ...object, [field.name]: value };
   const current = object[field.name];
-  const [first, ...others] = isList(current)
-    ? current
-    : [field.holds === "map" ? objectAt(current)[mapKey] : current];
+  const only = field.holds === "map" ? objectAt(current)[mapKey] : current;
+  const [first, ...others] = isList(current) ? current : [only ?? null];
   const item = withValue(isObject(first) ? first : newStruct(field), rest, value, newStruct);
   return { ...object, [field.name]: others.length > 0 ? [item, ...others] : holding(field, item) };
 }
