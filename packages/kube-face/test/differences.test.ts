@@ -6,13 +6,17 @@ import { at, listAt } from "../src/values/read.ts";
 import { Client, deployment, deployments, pods, podSpec } from "./parity/client.ts";
 import { configMap, configMaps, manifest, serve } from "./support.ts";
 
-test("a list entry that appears twice is stored as the manifest has it, on every apply", async () => {
+test("engenho apply stores a list entry that appears twice as the manifest has it, every time", async () => {
   const client = new Client((await serve()).face);
   const one = { name: "A", value: "1" };
   const two = { name: "A", value: "2" };
   const other = { name: "B", value: "3" };
   for (const env of [[one, two], [one, two], [one], [two, other, one], [one, two], [other]]) {
-    const { body } = await client.apply(`${deployments}/web`, "a", deployment("web", {}, { env }));
+    const { body } = await client.apply(
+      `${deployments}/web`,
+      "engenho",
+      deployment("web", {}, { env }),
+    );
     const [container] = listAt(body, "spec", "template", "spec", "containers");
     expect(at(container, "env")).toEqual(env);
   }
