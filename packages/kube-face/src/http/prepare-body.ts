@@ -40,10 +40,11 @@ export function prepareBody(
   verb: WriteRequest["verb"] = "update",
   stored?: JsonObject,
 ): PreparedBody {
-  const kept = keptFields(kind, body, stored);
-  const rest = withoutFields(body, kept);
+  const prune = kind.custom === undefined ? builtIn : custom;
+  const whole = prune(kind, body);
+  const kept = whole.problems.length === 0 ? [] : keptFields(kind, body, stored);
   const { known, problems: all } =
-    kind.custom === undefined ? builtIn(kind, rest) : custom(kind, rest);
+    kept.length === 0 ? whole : prune(kind, withoutFields(body, kept));
   const problems = withoutKnownProblems(all, kind, stored);
   const subject = `${kind.kind} in version "${kind.version}" cannot be handled as a ${kind.kind}`;
   const fatal = problems.find(({ unknownPath }) => unknownPath === undefined);

@@ -18,9 +18,9 @@ export function checkRepeatedKeys(
   live: JsonObject | undefined,
   owned: FieldSet = emptySet,
 ): void {
-  const repeats = [...repeatsIn(configuration, shapeOf(kind), [])];
+  const repeats = repeatsIn(configuration, shapeOf(kind));
   if (repeats.length === 0) return;
-  const existing = new Set(repeatsIn(live, shapeOf(kind), []).map(describe));
+  const existing = new Set(repeatsIn(live, shapeOf(kind)).map(describe));
   const problems = repeats
     .filter((steps) => !existing.has(describe(steps)) || !steps.reduce(childOf, owned).isMember)
     .map(describe);
@@ -33,17 +33,15 @@ export function checkRepeatedKeys(
   throw new ApiError(500, "", message);
 }
 
-/** Yields the steps that lead to each repeated key. */
-function* repeatsIn(
-  value: Json | undefined,
-  shape: Shape,
-  steps: readonly string[],
-): Generator<readonly string[]> {
+/** The steps that lead to each repeated key. */
+function repeatsIn(value: Json | undefined, shape: Shape): readonly (readonly string[])[] {
+  const repeats: (readonly string[])[] = [];
   for (const [step, part] of partsOf(value, shape) ?? []) {
-    if (part.isRepeated === true) yield [...steps, step];
+    if (part.isRepeated === true) repeats.push([step]);
     else if (typeof part.value === "object")
-      yield* repeatsIn(part.value, part.shape, [...steps, step]);
+      for (const rest of repeatsIn(part.value, part.shape)) repeats.push([step, ...rest]);
   }
+  return repeats;
 }
 
 function describe(steps: readonly string[]): string {

@@ -4,6 +4,8 @@ import { type Json, plainText } from "./json.ts";
 
 /** Go takes a number without digits for zero, as in the `Mi` that an empty template value leaves. */
 const syntax = /^([+-]?\d*(?:\.\d*)?)(?:([eE][+-]?\d+)|([numkMGTPE]|[KMGTPE]i))?$/;
+/** Most quantities, which need neither rounding nor another suffix. */
+const plainlyCanonical = /^[1-9]\d{0,2}(?:[mkMGT]|[KMGT]i)?$/;
 /** Suffixes for powers of 1,000, starting at 1,000 to the power of -3. */
 const decimal = ["n", "u", "m", "", "k", "M", "G", "T", "P", "E"];
 /** Powers of 1,024. */
@@ -11,8 +13,10 @@ const binary = ["", "Ki", "Mi", "Gi", "Ti", "Pi", "Ei"];
 
 /** Returns NaN if the value is not a quantity. */
 export function amountOf(quantity: Json | undefined): number {
+  const untrimmed = plainText(quantity);
+  const text = untrimmed.trim();
   // Go trims the text without unescaping it, so a tab or a line break makes it invalid.
-  const text = JSON.stringify(plainText(quantity)).slice(1, -1).trim();
+  if (text !== untrimmed && /[\t-\r]/.test(untrimmed)) return Number.NaN;
   const [, digits, exponent = "", suffix = ""] = syntax.exec(text) ?? [];
   if (digits === undefined || text === "") return Number.NaN;
   if (!/\d/.test(digits)) {
@@ -31,6 +35,7 @@ export function amountOf(quantity: Json | undefined): number {
  */
 export function canonicalQuantity(quantity: Json): string {
   const text = plainText(quantity);
+  if (plainlyCanonical.test(text)) return text;
   const amount = amountOf(text);
   if (amount === 0) return "0";
   // Leave exponent notation and long numbers unchanged, so that no digits are lost.
@@ -46,6 +51,7 @@ export function canonicalQuantity(quantity: Json): string {
 
 /** Rounds a quantity away from zero to whole thousandths. Returns any other value unchanged. */
 export function roundedToMillis(quantity: Json): Json {
+  if (plainlyCanonical.test(plainText(quantity))) return quantity;
   const millis = Number((amountOf(quantity) * 1_000).toPrecision(15));
   if (!Number.isFinite(millis) || Number.isInteger(millis)) return quantity;
   return canonicalQuantity(`${Math.sign(millis) * Math.ceil(Math.abs(millis))}m`);
