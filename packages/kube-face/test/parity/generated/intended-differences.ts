@@ -26,6 +26,8 @@ function atPath(pattern: RegExp): IntendedDifference["applies"] {
 
 const disabledFields = new RegExp(
   `\\.(?:${[
+    "attributes.cpu.(?:bools|ints|strings|versions)",
+    "bindMountOptions",
     "compatibilityGroups",
     "defaultUser",
     "derivedAttributes",
@@ -36,11 +38,14 @@ const disabledFields = new RegExp(
     "lifecycle.stopSignal",
     "(?:items|serviceAccountToken|clusterTrustBundle|podCertificate).user",
     "nodeAllocatableResources",
+    "partitionTypeAttribute",
     "podPreemptionPolicy",
     "schedulingGroup",
+    "skipNodeOperations",
     "spec.configSource",
     "spec.scheduling",
     "status.config",
+    "status.healthStatus",
   ].join("|")})$`,
 );
 
@@ -63,7 +68,10 @@ export const intendedDifferences: readonly IntendedDifference[] = [
   {
     reason: "A cluster drops the fields of features that are off. They are kept here.",
     applies: ({ path, here, cluster }) =>
-      cluster === undefined && (disabledFields.test(path) || at(here, "stopSignal") !== undefined),
+      cluster === undefined &&
+      (disabledFields.test(path) ||
+        /^Lease\.spec\.(?:preferredHolder|strategy)$/.test(path) ||
+        at(here, "stopSignal") !== undefined),
   },
   {
     reason: "No admission plugin runs, so nothing taints a new Node or protects a class.",
