@@ -5,7 +5,7 @@ import { amountOf } from "../values/quantity.ts";
 import { isTime } from "../values/timestamp.ts";
 
 /** Either the Go type that the value does not fit, or a whole message. */
-export type ScalarProblem = { readonly expected: string } | { readonly message: string };
+type ScalarProblem = { readonly expected: string } | { readonly message: string };
 
 type Check = (value: Json, path: string) => ScalarProblem | undefined;
 

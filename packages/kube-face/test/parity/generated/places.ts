@@ -43,7 +43,7 @@ export function* placesIn(
 }
 
 /** The key under which a map gets its value. It is a valid label, file name and resource. */
-export const mapKey = "cpu";
+const mapKey = "cpu";
 
 /** The value of a field that has this one item. */
 export function holding({ holds }: Field, item: Json): Json {
