@@ -42,6 +42,19 @@ export async function expectSnapshot(store: StoreBackend, expected: Uint8Array):
   expect(read(await store.snapshot())).toEqual(read(expected));
 }
 
+/** A cluster shows some fields even if they are unset, which earlier releases left out. */
+function withoutNewZeros(current: unknown, recorded: unknown): unknown {
+  if (typeof current !== "object" || current === null) return current;
+  const recordedAt = (key: number | string): unknown => Reflect.get(Object(recorded), key);
+  if (Array.isArray(current))
+    return current.map((item, index) => withoutNewZeros(item, recordedAt(index)));
+  const isZero = (value: unknown): boolean => /^(?:""|0|false|\{\})$/.test(JSON.stringify(value));
+  const entries = Object.entries(current)
+    .map(([key, value]) => [key, withoutNewZeros(value, recordedAt(key))] as const)
+    .filter(([key, value]) => recordedAt(key) !== undefined || !isZero(value));
+  return Object.fromEntries(entries);
+}
+
 /** The API shows the recorded objects, with the same uids, addresses and owners of fields. */
 export async function expectShown(
   store: StoreBackend,
@@ -52,7 +65,8 @@ export async function expectShown(
     for (const [path, object] of Object.entries(shown)) {
       // It is counted from the start of the server.
       const metadata = { ...object.metadata, resourceVersion: expect.any(String) };
-      expect(await (await api.fetch(path)).json(), path).toEqual({ ...object, metadata });
+      const current: unknown = await (await api.fetch(path)).json();
+      expect(withoutNewZeros(current, object), path).toEqual({ ...object, metadata });
     }
   } finally {
     await api.close();

@@ -80,7 +80,7 @@ function withChanges(object: JsonObject, changed: JsonObject): JsonObject {
   return Object.keys(changed).length === 0 ? object : { ...object, ...changed };
 }
 
-/** Whether the kind's controller keeps its templates in ControllerRevisions, which get no defaults. */
+/** Whether the kind's templates are kept in ControllerRevisions, which get no defaults. */
 export function keepsRevisions({ kind }: Kind): boolean {
   return kind === "DaemonSet" || kind === "StatefulSet";
 }

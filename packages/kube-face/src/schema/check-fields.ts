@@ -19,7 +19,7 @@ export interface FieldProblem {
   readonly message: string;
   /** Set for an unknown field. The client chooses whether that is an error. */
   readonly unknownPath?: string;
-  /** Set for an invalid value: the field and the value. It stays the same if the items of a list move. */
+  /** Set for an invalid value: the field, without list indexes, and the value. */
   readonly identity?: string;
 }
 

@@ -2,7 +2,7 @@
 
 import { type Json, plainText } from "./json.ts";
 
-/** Go takes a number without digits for zero, as in the `Mi` that an empty template value leaves. */
+/** Go takes a number without digits for zero, as in the `Mi` of an empty template value. */
 const syntax = /^([+-]?\d*(?:\.\d*)?)(?:([eE][+-]?\d+)|([numkMGTPE]|[KMGTPE]i))?$/;
 /** Most quantities, which need neither rounding nor another suffix. */
 const plainlyCanonical = /^[1-9]\d{0,2}(?:[mkMGT]|[KMGT]i)?$/;

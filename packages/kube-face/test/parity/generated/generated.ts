@@ -47,7 +47,7 @@ function someOf<Item>(items: readonly Item[], count: number): readonly Item[] {
   return ranked.slice(0, count).map(({ item }) => item);
 }
 
-/** Many kinds share a type. This takes each of its fields in one of them, which the seed chooses. */
+/** Many kinds share a type. The seed chooses one of them for each of its fields. */
 function oncePerField(places: readonly Place[]): readonly Place[] {
   const groups = Map.groupBy(places, ({ owner, field }) => `${owner}.${field.name}`);
   return [...groups.values()].flatMap((group) => someOf(group, 1));
