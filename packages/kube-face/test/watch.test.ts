@@ -5,6 +5,7 @@ import { Socket } from "node:net";
 import { Writable } from "node:stream";
 import { BackendError, createInMemoryBackend, wrapBackend } from "@engenho/sdk";
 import { expect, onTestFinished, test, vi } from "vitest";
+import { SortedMap } from "../src/cache/sorted-map.ts";
 import { watchObjects } from "../src/http/watch-objects.ts";
 import { builtInKind } from "../src/kinds/built-in-kinds.ts";
 import { ObjectStore } from "../src/resources/object-store.ts";
@@ -89,14 +90,16 @@ async function watchUnread(
   const cache = await store.cacheOf(kind);
   await backend.apply("json", manifest(configMap("a", { text })));
   const object = await vi.waitUntil(() => cache.get({ namespace: "default", name: "a" }));
-  vi.spyOn(cache, "values").mockReturnValue(Array.from({ length: size }, () => object).values());
+  const copies = new Map(Array.from({ length: size }, (_, index) => [`${index}`, object]));
+  vi.spyOn(cache, "current", "get").mockReturnValue(SortedMap.from(copies));
   onTestFinished(async () => {
     response.emit("close");
     await store.close();
     await backend.close();
   });
   const rendering = { kind, form: "object", include: null } as const;
-  const selection = { isInScope: () => true, matches: () => true, hasSelectors: false };
+  const range = { from: "", to: undefined };
+  const selection = { range, isInScope: () => true, matches: () => true, hasSelectors: false };
   const request = { query: new URLSearchParams(), rendering, selection, isPolled: false };
   watchObjects(cache, request, response);
   return {

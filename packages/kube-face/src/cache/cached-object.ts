@@ -2,6 +2,7 @@
 
 import type { ResourceRef, Revision } from "@engenho/sdk";
 import type { JsonObject } from "../values/json.ts";
+import type { KeyRange, SortedMap } from "./sorted-map.ts";
 
 /** What the backend's system manages: whole objects, only their status, or (undefined) nothing. */
 export type Management = "objects" | "status" | undefined;
@@ -50,4 +51,25 @@ export interface Change {
 /** Lists are sorted by this key. */
 export function cacheKey({ namespace, name }: ObjectKey): string {
   return `${namespace ?? ""}/${name}`;
+}
+
+/** The objects of a kind at one resourceVersion, by {@link cacheKey}. */
+export type ListedState = SortedMap<CachedObject>;
+
+/** The keys in a namespace, or all keys if it is undefined. */
+export function rangeOfNamespace(namespace: string | undefined): KeyRange {
+  // "0" is the character after "/".
+  return namespace === undefined
+    ? { from: "", to: undefined }
+    : { from: `${namespace}/`, to: `${namespace}0` };
+}
+
+export function rangeOfObject(object: ObjectKey): KeyRange {
+  const key = cacheKey(object);
+  return { from: key, to: keyAfter(key) };
+}
+
+/** The lowest key that sorts after this one. */
+export function keyAfter(key: string): string {
+  return `${key}\0`;
 }

@@ -50,7 +50,8 @@ export class ChangeLog {
   since(position: bigint): readonly Change[] | undefined {
     if (position < this.#oldest) return undefined;
     if (this.#gaps.some(({ from, to }) => from < position && position < to)) return undefined;
-    const changes = this.#changes.filter((change) => change.position >= position);
+    const lastEarlier = this.#changes.findLastIndex((change) => change.position < position);
+    const changes = this.#changes.slice(lastEarlier + 1);
     const isAlone = changes[0]?.position === position && changes[1]?.position !== position;
     return isAlone ? changes.slice(1) : changes;
   }

@@ -26,11 +26,11 @@ export async function listAt(
  * so that a client that is interrupted and continues from its last event misses none.
  */
 export function changesBetween(
-  earlier: readonly CachedObject[],
+  earlier: Iterable<CachedObject>,
   since: bigint,
   current: Iterable<CachedObject>,
 ): readonly Change[] {
-  const remaining = new Map(earlier.map((object) => [cacheKey(object), object]));
+  const remaining = new Map(Array.from(earlier, (object) => [cacheKey(object), object]));
   const written: Change[] = [];
   for (const object of current) {
     const before = remaining.get(cacheKey(object));

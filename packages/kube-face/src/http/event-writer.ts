@@ -51,7 +51,7 @@ export class EventWriter {
    * Yields the items that a watch starts with, and counts each as the client's progress. Otherwise
    * no client would get through a large initial state of a busy kind.
    */
-  *counting<T>(items: readonly T[], bytesOf: (item: T) => number): Generator<T> {
+  *counting<T>(items: Iterable<T>, bytesOf: (item: T) => number): Generator<T> {
     for (const item of items) {
       yield item;
       this.#advance(bytesOf(item));

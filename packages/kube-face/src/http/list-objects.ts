@@ -1,43 +1,12 @@
 /** Selects the objects of a collection request, one page at a time. */
 
-import { type CachedObject, cacheKey } from "../cache/cached-object.ts";
+import { type CachedObject, cacheKey, keyAfter } from "../cache/cached-object.ts";
 import type { KindCache } from "../cache/kind-cache.ts";
-import { selectorOf } from "../resources/selectors.ts";
-import { shownObject } from "../resources/shown-object.ts";
 import type { JsonObject } from "../values/json.ts";
 import { ApiError, badRequest } from "./api-error.ts";
 import { awaitVersion } from "./future-version.ts";
+import { refreshSelection, selectionOf } from "./selection.ts";
 import type { Target } from "./target.ts";
-
-export interface Selection {
-  /** Whether the object is in the namespace, and has the name, of the URL. */
-  readonly isInScope: (object: CachedObject) => boolean;
-  /** Whether it is in scope and matches the selectors. */
-  readonly matches: (object: CachedObject) => boolean;
-  readonly hasSelectors: boolean;
-}
-
-/** @throws ApiError If a selector is malformed. */
-export function selectionOf({ kind, namespace, name }: Target, query: URLSearchParams): Selection {
-  const selects = selectorOf(kind, query);
-  const isInScope = (object: CachedObject): boolean =>
-    (namespace === undefined || object.namespace === namespace) &&
-    (name === undefined || object.name === name);
-  return {
-    isInScope,
-    matches: (object) => isInScope(object) && (selects?.(shownObject(kind, object)) ?? true),
-    hasSelectors: selects !== undefined,
-  };
-}
-
-/** Reads the system's current view of the managed objects in scope. @throws BackendError */
-export function refreshSelection(cache: KindCache, { isInScope }: Selection): Promise<void> {
-  const managed: CachedObject[] = [];
-  for (const object of cache.values()) {
-    if (object.management !== undefined && isInScope(object)) managed.push(object);
-  }
-  return cache.refresh(managed);
-}
 
 export interface Page {
   readonly objects: readonly CachedObject[];
@@ -70,22 +39,25 @@ export async function listObjects(
     throw new ApiError(410, "Expired", message);
   }
 
+  const { from, to } = selection.range;
+  const matching = state
+    .values({ from: after < from ? from : keyAfter(after), to })
+    .filter(selection.matches);
   const objects: CachedObject[] = [];
-  let remaining = 0;
-  for (const object of state) {
-    if ((after !== "" && cacheKey(object) <= after) || !selection.matches(object)) continue;
-    if (objects.length < limit) objects.push(object);
-    else remaining++;
-    // With selectors the remainder is not counted, so one more match is enough.
-    if (remaining > 0 && selection.hasSelectors) break;
-  }
   const metadata: JsonObject = { resourceVersion: String(resourceVersion) };
-  const last = objects.at(-1);
-  if (remaining > 0 && last !== undefined) {
-    metadata["continue"] = Buffer.from(`${resourceVersion}:${cacheKey(last)}`).toString(
-      "base64url",
-    );
-    if (!selection.hasSelectors) metadata["remainingItemCount"] = remaining;
+  for (const object of matching) {
+    const last = objects.at(-1);
+    if (last === undefined || objects.length < limit) {
+      objects.push(object);
+      continue;
+    }
+    cache.keep(resourceVersion);
+    const token = `${resourceVersion}:${cacheKey(last)}`;
+    metadata["continue"] = Buffer.from(token).toString("base64url");
+    // As in a cluster, the remainder is not counted if there are selectors.
+    if (!selection.hasSelectors)
+      metadata["remainingItemCount"] = state.count({ from: cacheKey(object), to });
+    break;
   }
   return { objects, metadata };
 }

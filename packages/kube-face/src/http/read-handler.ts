@@ -16,8 +16,9 @@ import {
   jsonResponse,
 } from "./exchange.ts";
 import { awaitVersion, requestedVersion } from "./future-version.ts";
-import { listObjects, refreshSelection, selectionOf } from "./list-objects.ts";
+import { listObjects } from "./list-objects.ts";
 import { renderingOf, renderList, renderObject } from "./render.ts";
+import { refreshSelection, selectionOf } from "./selection.ts";
 import { isWatch, type Target } from "./target.ts";
 import { watchObjects } from "./watch-objects.ts";
 

@@ -4,9 +4,10 @@
  */
 
 import type { Writable } from "node:stream";
-import type { CachedObject, Change } from "../cache/cached-object.ts";
+import type { CachedObject, Change, ListedState } from "../cache/cached-object.ts";
 import { changesBetween } from "../cache/earlier-state.ts";
 import type { KindCache } from "../cache/kind-cache.ts";
+import { manifestBytes } from "../cache/parse-manifest.ts";
 import { apiVersionOf, type Kind } from "../kinds/kind.ts";
 import { shownObject } from "../resources/shown-object.ts";
 import { isSame, type JsonObject } from "../values/json.ts";
@@ -14,8 +15,8 @@ import { ApiError, toApiError } from "./api-error.ts";
 import { EventWriter, type WatchEvent } from "./event-writer.ts";
 import { isTrue } from "./exchange.ts";
 import { awaitVersion, requestedVersion } from "./future-version.ts";
-import type { Selection } from "./list-objects.ts";
 import { type Rendering, renderObject } from "./render.ts";
+import type { Selection } from "./selection.ts";
 
 const bookmarkMs = 60_000;
 const defaultTimeoutSeconds = 1_800;
@@ -32,7 +33,7 @@ export interface WatchRequest {
   /** The stored definitions, if one of them declares the kind. */
   readonly definitions?: KindCache | undefined;
   /** The state at the requested version, if the cache's history does not reach back to it. */
-  readonly earlier?: readonly CachedObject[] | undefined;
+  readonly earlier?: ListedState | undefined;
 }
 
 export function watchObjects(cache: KindCache, request: WatchRequest, output: Writable): void {
@@ -81,23 +82,25 @@ export function watchObjects(cache: KindCache, request: WatchRequest, output: Wr
  */
 function sendStart(cache: KindCache, request: WatchRequest, writer: EventWriter): bigint {
   const { query, rendering, earlier } = request;
+  const { range } = request.selection;
   const fail = (error: unknown): void => {
     writer.add([{ type: "ERROR", object: toApiError(error).status }]);
     writer.end();
   };
-  const bytesOf = (object: CachedObject): number => cache.sizeOf(object) + changeOverheadBytes;
+  const bytesOf = (object: CachedObject): number => manifestBytes(object) + changeOverheadBytes;
   const since = requestedVersion(query);
   const wantsInitialEvents = isTrue(query, "sendInitialEvents");
   if (wantsInitialEvents || (since === 0n && !query.has("sendInitialEvents"))) {
     const end = bookmark(rendering, cache.latest, { "k8s.io/initial-events-end": "true" });
-    writer.add(stateEvents(writer.counting([...cache.values()], bytesOf), request));
+    writer.add(stateEvents(writer.counting(cache.current.values(range), bytesOf), request));
     if (wantsInitialEvents) writer.add([end]);
   } else if (cache.hasPositions && since > cache.latest) {
     awaitVersion(cache, since).catch(fail);
     return since;
   } else if (since > 0n) {
     const missed =
-      cache.changesSince(since) ?? (earlier && changesBetween(earlier, since, cache.values()));
+      cache.changesSince(since) ??
+      (earlier && changesBetween(earlier.values(range), since, cache.current.values(range)));
     const counted = missed && writer.counting(missed, ({ object }) => bytesOf(object));
     if (counted !== undefined) writer.add(changeEvents(counted, request));
     else fail(new ApiError(410, "Expired", `too old resource version: ${since} (${cache.latest})`));
