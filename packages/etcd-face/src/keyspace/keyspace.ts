@@ -1,7 +1,9 @@
 /** What clients can see: the published keys, with their recent history. */
 
+import { bisect } from "@engenho/sdk/internal";
 import type { KeyValue, RangeRequest } from "../protocol/messages.ts";
 import { etcdError } from "../protocol/rpc-error.ts";
+import { contains, type KeyRange } from "./range-index.ts";
 
 /** A published version of a key. */
 export interface Version extends KeyValue {
@@ -20,16 +22,11 @@ interface Slot {
 /** The memory that a version takes besides its key and value, roughly. */
 const versionOverhead = 512;
 
-/** The first index whose item is not `isBefore`, in a list that has all those items first. */
-function search<T>(items: readonly T[], isBefore: (item: T) => boolean): number {
-  let low = 0;
-  let high = items.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (isBefore(items[middle] as T)) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+/** The indexes of the first slot in a range, and of the first one after it. */
+function boundsOf(sorted: readonly Slot[], { key, end }: KeyRange): readonly [number, number] {
+  const start = bisect(sorted, (slot) => slot.key < key);
+  const stop = end === undefined ? sorted.length : bisect(sorted, (slot) => slot.key < end);
+  return [start, Math.max(start, stop)];
 }
 
 /** Returns undefined in place of a deletion. */
@@ -43,6 +40,8 @@ export class Keyspace {
   #startedEmpty: boolean;
   readonly #slots = new Map<string, Slot>();
   #sorted: Slot[];
+  /** The slots whose newest version is a deletion, in the same order. */
+  #deleted: Slot[] = [];
   /** The changes after the compacted revision, in order. */
   readonly #log: Version[] = [];
   #keyCount = 0;
@@ -108,19 +107,18 @@ export class Keyspace {
     if (revision > this.#revision) throw etcdError("futureRevision");
     if (revision > 0 && revision < this.#compacted) throw etcdError("compacted");
     const at = revision > 0 ? revision : this.#revision;
-    const sorted = this.#sorted;
     const end = rangeEnd === "" ? `${key}\0` : rangeEnd;
-    const stop = end === "\0" ? sorted.length : search(sorted, (slot) => slot.key < end);
+    const range = { key, end: end === "\0" ? undefined : end };
+    const [start, stop] = boundsOf(this.#sorted, range);
     const room = countOnly ? 0 : limit > 0 ? limit : Infinity;
     const found: KeyValue[] = [];
-    let count = 0;
-    for (let index = search(sorted, (slot) => slot.key < key); index < stop; index++) {
-      let version = sorted[index]?.newest;
+    for (let index = start; index < stop; index++) {
+      if (found.length === room) return { found, count: this.#countAt(range, at) };
+      let version = this.#sorted[index]?.newest;
       while (version !== undefined && version.modRevision > at) version = version.before;
-      if (version === undefined || version.version === 0) continue;
-      if (count++ < room) found.push(version);
+      if (version !== undefined && version.version !== 0) found.push(version);
     }
-    return { found, count };
+    return { found, count: found.length };
   }
 
   /** The log, and the index of its first change at or after a revision. */
@@ -129,7 +127,7 @@ export class Keyspace {
     // Without gaps in between, a reader that is n revisions behind needs the last n changes.
     const guess = log.length - (this.#revision - revision + 1);
     if (guess >= 0 && log[guess]?.modRevision === revision) return { log, start: guess };
-    return { log, start: search(log, ({ modRevision }) => modRevision < revision) };
+    return { log, start: bisect(log, ({ modRevision }) => modRevision < revision) };
   }
 
   /** Makes a change visible. Its revision must be greater than the current one. */
@@ -138,6 +136,7 @@ export class Keyspace {
     const version = linked(change, slot?.newest);
     if (slot === undefined) this.#insert({ key: change.key, newest: version });
     else slot.newest = version;
+    this.#noteDeletion(version);
     this.#log.push(version);
     this.#revision = change.modRevision;
     this.#count(version.before, -1);
@@ -148,15 +147,18 @@ export class Keyspace {
   /** Forgets the history before a revision. */
   compact(revision: number): void {
     if (revision <= this.#compacted) return;
-    const count = search(this.#log, ({ modRevision }) => modRevision <= revision);
+    const count = bisect(this.#log, ({ modRevision }) => modRevision <= revision);
     for (const version of this.#log.splice(0, count)) {
       this.#historyBytes -= weightOf(version);
       version.before = undefined;
       if (version.version === 0 && this.#slots.get(version.key)?.newest === version)
         this.#slots.delete(version.key);
     }
-    if (this.#sorted.length > this.#slots.size)
-      this.#sorted = this.#sorted.filter(({ key }) => this.#slots.has(key));
+    if (this.#sorted.length > this.#slots.size) {
+      const isKept = ({ key }: Slot): boolean => this.#slots.has(key);
+      this.#sorted = this.#sorted.filter(isKept);
+      this.#deleted = this.#deleted.filter(isKept);
+    }
     this.#compacted = revision;
     this.#startedEmpty = false;
   }
@@ -174,8 +176,30 @@ export class Keyspace {
 
   #insert(slot: Slot): void {
     this.#slots.set(slot.key, slot);
-    const index = search(this.#sorted, ({ key }) => key < slot.key);
+    const index = bisect(this.#sorted, ({ key }) => key < slot.key);
     this.#sorted.splice(index, 0, slot);
+  }
+
+  /** Keeps `#deleted` in step with a key's newest version. */
+  #noteDeletion({ key, version, before }: Version): void {
+    const isDeleted = version === 0;
+    if (isDeleted === (before?.version === 0)) return;
+    const index = bisect(this.#deleted, (slot) => slot.key < key);
+    if (isDeleted) this.#deleted.splice(index, 0, this.#slots.get(key) as Slot);
+    else this.#deleted.splice(index, 1);
+  }
+
+  /** Every page reports the count, so it must not visit the rest of the range. */
+  #countAt(range: KeyRange, revision: number): number {
+    const [start, stop] = boundsOf(this.#sorted, range);
+    const [firstDeleted, afterDeleted] = boundsOf(this.#deleted, range);
+    let count = stop - start - (afterDeleted - firstDeleted);
+    for (const change of this.#log.slice(this.changesFrom(revision + 1).start)) {
+      if (!contains(range, change.key)) continue;
+      if (unlessDeleted(change) !== undefined) count--;
+      if (unlessDeleted(change.before) !== undefined) count++;
+    }
+    return count;
   }
 
   #count(version: KeyValue | undefined, sign: 1 | -1): void {

@@ -26,7 +26,11 @@ export async function listResources(
     atPosition === undefined ? state.cache : await state.readAt(kind, BigInt(atPosition), signal);
   const selector = parseLabelSelector(labelSelector ?? "");
   const matches = (entry: Entry): boolean => selector((key) => renderer.labels(entry).get(key));
-  const entries = await cache.list(kind, namespace, slices);
+  const isPageOfKind = limit !== undefined && namespace === undefined && !labelSelector;
+  // One more entry tells whether another page follows.
+  const entries = await (isPageOfKind
+    ? cache.page(kind, after, limit + 1, slices)
+    : cache.list(kind, namespace, slices));
   const { selected, more } =
     (labelSelector ?? limit ?? after) === undefined
       ? { selected: entries, more: false }

@@ -3,16 +3,26 @@
 import type { ResourceRef } from "../../contract/index.ts";
 import { compareText } from "../../reference/index.ts";
 import type { TimeSlices } from "../async/time-slices.ts";
+import { bisect } from "./bisect.ts";
 import type { Entry } from "./entry.ts";
+import { firstAfter } from "./select-entries.ts";
 import { sortSteps } from "./sort.ts";
+
+/** This many changes of a sorted list cost about as much as sorting it again. */
+const maxEdits = 1_024;
 
 /**
  * The entries of one namespace: by name, in list order, or both. Each form is built lazily from the
- * other, and a change discards the sorted one. `byName` is always set while a sort is in progress.
+ * other. `byName` is always set while a sort is in progress.
  */
 interface NamespaceIndex {
   byName: Map<string, Entry> | undefined;
   sorted: Entry[] | Promise<readonly Entry[]> | undefined;
+  /**
+   * The changes of `sorted` since it was last listed. Undefined if it never was: a change then
+   * discards it.
+   */
+  edits: number | undefined;
 }
 
 /**
@@ -21,6 +31,8 @@ interface NamespaceIndex {
  */
 interface KindIndex {
   readonly namespaces: Map<string, NamespaceIndex>;
+  /** The same in list order, until one is added or removed. */
+  order: readonly (readonly [string, NamespaceIndex])[] | undefined;
   sorted: Promise<readonly Entry[]> | undefined;
 }
 
@@ -60,10 +72,11 @@ export class EntryCache {
     const names = namesOf(index);
     if (!names.delete(name)) return;
     this.#size--;
-    index.sorted = undefined;
+    editSorted(index, name, undefined);
     kindIndex.sorted = undefined;
     if (names.size > 0) return;
     kindIndex.namespaces.delete(namespace);
+    kindIndex.order = undefined;
     if (kindIndex.namespaces.size === 0) this.#kinds.delete(kind);
   }
 
@@ -79,12 +92,39 @@ export class EntryCache {
       const index = kindIndex.namespaces.get(namespace);
       return index === undefined ? [] : inOrder(index, slices);
     }
-    kindIndex.sorted ??= join(
-      [...kindIndex.namespaces]
-        .sort(([a], [b]) => compareText(a, b))
-        .map(([, index]) => inOrder(index, slices)),
-    );
+    kindIndex.sorted ??= join(orderOf(kindIndex).map(([, index]) => inOrder(index, slices)));
     return kindIndex.sorted;
+  }
+
+  /**
+   * The first `count` entries of a kind that follow `after`. It looks only at the namespaces that
+   * hold them.
+   */
+  async page(
+    kind: string,
+    after: ResourceRef | undefined,
+    count: number,
+    slices: TimeSlices,
+  ): Promise<readonly Entry[]> {
+    const kindIndex = this.#kinds.get(kind);
+    if (kindIndex === undefined || compareText(after?.kind ?? kind, kind) > 0) return [];
+    const order = orderOf(kindIndex);
+    const from = after?.kind === kind ? (after.namespace ?? "") : "";
+    const first = bisect(order, ([namespace]) => compareText(namespace, from) < 0);
+    const lists: Promise<readonly Entry[]>[] = [];
+    for (let place = first, found = 0; found < count; place++) {
+      const [namespace, index] = order[place] ?? [];
+      if (index === undefined) break;
+      lists.push(inOrder(index, slices));
+      // All entries of that namespace may come before `after`.
+      if (after === undefined || namespace !== from) found += sizeOf(index);
+    }
+    const entries: Entry[] = [];
+    for (const list of await Promise.all(lists)) {
+      const start = firstAfter(list, after);
+      for (const entry of list.slice(start, start + count - entries.length)) entries.push(entry);
+    }
+    return entries;
   }
 
   /** The kinds that have entries, in snapshot order. */
@@ -124,7 +164,7 @@ export class EntryCache {
     const sizeBefore = names.size;
     names.set(entry.ref.name, entry);
     this.#size += names.size - sizeBefore;
-    index.sorted = undefined;
+    editSorted(index, entry.ref.name, entry);
   }
 
   /** Takes over the contents of another cache, which must not be used afterwards. */
@@ -137,12 +177,13 @@ export class EntryCache {
   #placeOf({ kind, namespace = "" }: ResourceRef): Place {
     const kindIndex = this.#kinds.getOrInsertComputed(kind, () => ({
       namespaces: new Map(),
+      order: undefined,
       sorted: undefined,
     }));
-    const index = kindIndex.namespaces.getOrInsertComputed(namespace, () => ({
-      byName: undefined,
-      sorted: [],
-    }));
+    const index = kindIndex.namespaces.getOrInsertComputed(namespace, () => {
+      kindIndex.order = undefined;
+      return { byName: undefined, sorted: [], edits: undefined };
+    });
     return { kindIndex, index };
   }
 }
@@ -155,10 +196,43 @@ function namesOf(index: NamespaceIndex): Map<string, Entry> {
   return index.byName;
 }
 
+function sizeOf({ byName, sorted }: NamespaceIndex): number {
+  return Array.isArray(sorted) ? sorted.length : (byName?.size ?? 0);
+}
+
+function orderOf(kindIndex: KindIndex): NonNullable<KindIndex["order"]> {
+  return (kindIndex.order ??= [...kindIndex.namespaces].sort(([a], [b]) => compareText(a, b)));
+}
+
+/**
+ * Keeps a list that is being read in order, so that its next page need not sort it again.
+ *
+ * @param entry Undefined if the name was deleted.
+ */
+function editSorted(index: NamespaceIndex, name: string, entry: Entry | undefined): void {
+  const { sorted, edits } = index;
+  if (!Array.isArray(sorted) || edits === undefined || edits === maxEdits) {
+    index.sorted = undefined;
+    return;
+  }
+  // The last list may still be in use.
+  const own = edits === 0 ? sorted.slice() : sorted;
+  const place = bisect(own, ({ ref }) => compareText(ref.name, name) < 0);
+  if (entry === undefined) own.splice(place, 1);
+  else own.splice(place, own[place]?.ref.name === name ? 1 : 0, entry);
+  index.sorted = own;
+  index.edits = edits + 1;
+}
+
 /** Returns the entries as of this call, sorted. Sorting may take several turns. */
 async function inOrder(index: NamespaceIndex, slices: TimeSlices): Promise<readonly Entry[]> {
-  index.sorted ??= slices.run(sortSteps([...namesOf(index).values()], compareNames));
-  return index.sorted;
+  index.edits = 0;
+  if (index.sorted !== undefined) return index.sorted;
+  const sorting = slices.run(sortSteps([...namesOf(index).values()], compareNames));
+  index.sorted = sorting;
+  const sorted = await sorting;
+  if (index.sorted === sorting) index.sorted = sorted;
+  return sorted;
 }
 
 function compareNames(a: Entry, b: Entry): number {

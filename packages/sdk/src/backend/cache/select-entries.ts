@@ -4,6 +4,7 @@ import type { Steps } from "../../codec/steps.ts";
 import type { ListOptions } from "../../contract/index.ts";
 import { compareReferences } from "../../reference/index.ts";
 import { refuseAborted } from "../async/unless-aborted.ts";
+import { bisect } from "./bisect.ts";
 import type { Entry } from "./entry.ts";
 
 /** Returns the first `limit` matching entries that follow `after`, and whether there are more. */
@@ -25,13 +26,7 @@ export function* selectEntries(
   return { selected, more: false };
 }
 
-function firstAfter(entries: readonly Entry[], after: ListOptions["after"]): number {
-  if (after === undefined) return 0;
-  let low = 0;
-  for (let high = entries.length; low < high;) {
-    const middle = (low + high) >> 1;
-    if (compareReferences((entries[middle] as Entry).ref, after) <= 0) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+/** The index of the first of the sorted entries that follows `after`. */
+export function firstAfter(entries: readonly Entry[], after: ListOptions["after"]): number {
+  return after === undefined ? 0 : bisect(entries, ({ ref }) => compareReferences(ref, after) <= 0);
 }

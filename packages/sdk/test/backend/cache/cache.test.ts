@@ -45,12 +45,18 @@ const steps = fc.oneof(
   }),
   fc.record({ does: fc.constant("get" as const), ref: references }),
   fc.record({ does: fc.constant("list" as const), ref: references }),
+  fc.record({
+    does: fc.constant("page" as const),
+    after: fc.option(references, { nil: undefined }),
+    count: fc.integer({ min: 1, max: 4 }),
+  }),
+  fc.record({ does: fc.constant("finish sorting" as const) }),
 );
 
 test("matches the model after any operations, and returned lists never change", async () => {
   const turns = TimeSlices.of(systemClock);
   await fc.assert(
-    fc.property(fc.array(steps, { maxLength: 25 }), async (program) => {
+    fc.property(fc.array(steps, { maxLength: 40, size: "max" }), async (program) => {
       const cache = new EntryCache();
       const model = new Map<string, Entry>();
       const inOrder = (): Entry[] =>
@@ -74,6 +80,14 @@ test("matches the model after any operations, and returned lists never change", 
         } else if (step.does === "get") {
           gotten.push(cache.get(step.ref));
           wanted.push(model.get(keyOf(step.ref)));
+        } else if (step.does === "page") {
+          const { after, count } = step;
+          const follows = ({ ref }: Entry): boolean =>
+            ref.kind === "Job" && (after === undefined || compareReferences(ref, after) > 0);
+          gotten.push(cache.page("Job", after, count, turns));
+          wanted.push(inOrder().filter(follows).slice(0, count));
+        } else if (step.does === "finish sorting") {
+          await Promise.all(gotten);
         } else {
           const { kind, namespace } = step.ref;
           const isListed = ({ ref }: Entry): boolean =>
@@ -90,4 +104,27 @@ test("matches the model after any operations, and returned lists never change", 
     }),
     { numRuns: 500 },
   );
+});
+
+test.each([
+  ["one namespace", () => "a"],
+  ["many namespaces", (number: number) => `team-${number % 400}`],
+])("a page after a write looks at few entries of %s", async (_, namespaceOf) => {
+  const turns = TimeSlices.of(systemClock);
+  const cache = new EntryCache();
+  let looks = 0;
+  const put = (number: number): void => {
+    const ref = { kind: "Pod", namespace: namespaceOf(number), name: `pod-${number}` };
+    const get = (): ResourceRef => {
+      looks++;
+      return ref;
+    };
+    cache.set(Object.defineProperty(entryOf(ref), "ref", { get }));
+  };
+  for (let number = 0; number < 4_000; number++) put(number);
+  const firstPage = await cache.page("Pod", undefined, 10, turns);
+  looks = 0;
+  put(4_000);
+  expect(await cache.page("Pod", firstPage.at(-1)?.ref, 10, turns)).toHaveLength(10);
+  expect(looks).toBeLessThan(200);
 });
