@@ -1,6 +1,5 @@
 /** `engenho delete`: removes resources from a store. */
 
-import { setTimeout as sleep } from "node:timers/promises";
 import { BackendError } from "@engenho/sdk";
 import { describeUnknownKind } from "../kinds/apply-all.ts";
 import { checkNamespace } from "../kinds/check-namespace.ts";
@@ -11,20 +10,16 @@ import {
   listOption,
   namespaceOption,
   storeOption,
-  type Terminal,
   textOption,
   UsageError,
 } from "../command.ts";
 import { fileOptions, readFileOptions } from "../files/file-options.ts";
 import { manifestsFor } from "../kinds/found-units.ts";
 import { groupOf } from "../kinds/definitions.ts";
-import { isContainer, type Kind, nameOf } from "../kinds/kind.ts";
-import { withProgress } from "../terminal/progress.ts";
+import { deleteAll } from "../kinds/delete-all.ts";
+import { isContainer, type Kind } from "../kinds/kind.ts";
 import { type Selected, selectObjects } from "../kinds/select-objects.ts";
-import type { RowMetadata } from "../terminal/table-text.ts";
 import { visible } from "../terminal/visible.ts";
-
-const pollIntervalMs = 100;
 
 export const remove: Command = {
   name: "delete",
@@ -67,8 +62,8 @@ export const remove: Command = {
     const rank = ({ kind, query }: Selected): number =>
       kind.ordering?.deleteRank(query.name ?? "") ?? 0;
     others.sort((a, b) => rank(a) - rank(b));
-    const first = await deleteAll(others, terminal);
-    const second = await deleteAll(containers, terminal);
+    const first = await deleteAll(client, others, terminal);
+    const second = await deleteAll(client, containers, terminal);
     const deleted = first.deleted + second.deleted;
     const refused = first.refused + second.refused;
     if (refused > 0) throw new BackendError("conflict", `${refused} of ${total} deletes failed`);
@@ -76,46 +71,3 @@ export const remove: Command = {
       throw new BackendError("not_found", `${total - deleted} of ${total} were not found`);
   },
 };
-
-/** How many targets were deleted, and how many the store has kept. The others did not exist. */
-interface Counts {
-  readonly deleted: number;
-  readonly refused: number;
-}
-
-/** Deletes the targets and waits until they are gone. One that is refused holds up no other. */
-async function deleteAll(targets: readonly Selected[], terminal: Terminal): Promise<Counts> {
-  const label = ({ kind, query }: Selected): string => visible(nameOf(kind, query.name ?? ""));
-  const onWarning = (reason: string): void => terminal.log(visible(`warning: ${reason}`));
-  const deleted: Selected[] = [];
-  let refused = 0;
-  for (const target of targets) {
-    try {
-      await target.kind.delete({ ...target.query, onWarning });
-      deleted.push(target);
-      terminal.print(`${label(target)} deleted`);
-    } catch (error) {
-      if (BackendError.is(error, "conflict")) refused++;
-      else if (!BackendError.is(error, "not_found")) throw error;
-      terminal.log(visible(error.reason));
-    }
-  }
-  for (const target of deleted) {
-    await withProgress(terminal, `waiting for ${label(target)} to finish terminating`, async () => {
-      // An object without a deletionTimestamp is a new one that a controller created under the same
-      // name.
-      while ((await metadataOf(target))?.deletionTimestamp) await sleep(pollIntervalMs);
-    });
-  }
-  return { deleted: deleted.length, refused };
-}
-
-/** Returns undefined if the object does not exist. */
-async function metadataOf({ kind, query }: Selected): Promise<RowMetadata | undefined> {
-  try {
-    return (await kind.table(query)).rows[0]?.object.metadata;
-  } catch (error) {
-    if (BackendError.is(error, "not_found")) return undefined;
-    throw error;
-  }
-}

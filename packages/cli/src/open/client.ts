@@ -1,7 +1,13 @@
 /** Gives commands access to the kinds of a store, or of a running `engenho serve`. */
 
 import { createKubeApi, type KubeApiOptions } from "@engenho/kube-face";
-import { BackendError, type Diagnostics, managedBy, type StoreBackend } from "@engenho/sdk";
+import {
+  BackendError,
+  type Diagnostics,
+  type KindDomain,
+  managedBy,
+  type StoreBackend,
+} from "@engenho/sdk";
 import type { Terminal } from "../command.ts";
 import type { Client } from "../kinds/kind.ts";
 import { kubeKinds } from "../kinds/kube-kinds.ts";
@@ -10,6 +16,7 @@ import { apiOver } from "../kinds/requests.ts";
 import { withSystemKinds } from "../kinds/system-kinds.ts";
 import { undefinedKinds } from "../kinds/undefined-kinds.ts";
 import { defaultNamespace as fallbackNamespace, type OpenMode } from "../stores/open-options.ts";
+import type { StoreReader } from "../stores/store-reader.ts";
 import { useUrlAdvice, withLockAdvice } from "./open-reader.ts";
 import { openFor, warnOfDrift } from "./open-store.ts";
 import type { ReadManifest } from "../files/read-files.ts";
@@ -28,11 +35,20 @@ export async function clientOf(store: StoreBackend, options?: KubeApiOptions): P
   const kindOptions = { defaultNamespace, skipsGracePeriod };
   return {
     seesExternalWrites: externalWrites,
+    onlyKeepsData: onlyKeepsData(store),
     defaultNamespace,
     kinds: async () => withSystemKinds(store, await kubeKinds(api, kindOptions)),
     undefinedKinds: (known) => undefinedKinds(store, known, defaultNamespace),
     [Symbol.asyncDispose]: () => api.close(),
   };
+}
+
+/** A store that runs or manages any of its objects has a live view of them. */
+function onlyKeepsData(store: StoreReader): boolean {
+  const { kinds } = store.capabilities;
+  const isManaged = ({ managed, managedByNamespace }: KindDomain): boolean =>
+    managed !== undefined || managedByNamespace !== undefined;
+  return store.live === undefined && (kinds === "any" || !kinds.some(isManaged));
 }
 
 /**
@@ -95,6 +111,7 @@ async function serverClient(address: string, terminal: Terminal, mode: OpenMode)
   const defaultNamespace = served?.capabilities.defaultNamespace ?? fallbackNamespace;
   return {
     seesExternalWrites: true,
+    onlyKeepsData: served !== undefined && onlyKeepsData(served),
     defaultNamespace,
     kinds: () => kubeKinds(apiOver(fetch), { defaultNamespace }),
     undefinedKinds: async () => [],

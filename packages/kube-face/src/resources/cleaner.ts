@@ -4,11 +4,13 @@
  * system manages.
  */
 
+import { mapLimited } from "@engenho/sdk/internal";
 import {
   type CachedObject,
   cacheKey,
   type Change,
   type ObjectKey,
+  rangeOfNamespace,
 } from "../cache/cached-object.ts";
 import { builtInKinds } from "../kinds/built-in-kinds.ts";
 import { declaredKinds } from "../kinds/custom-kinds.ts";
@@ -39,6 +41,9 @@ import { writeObject } from "./write-object.ts";
  * and would report them as missing if the namespace were emptied at once.
  */
 const delayMs = 1_500;
+
+/** Deletes that are in flight together share a store's round trips. */
+const deletesInFlight = 32;
 
 /** A task resolves to true when it is done. Otherwise, or if it fails, it runs again. */
 type Task = () => Promise<boolean>;
@@ -242,21 +247,26 @@ export class Cleaner {
   ): Promise<boolean> {
     if (this.#store.managementOf(kind, namespace) === "objects") return true;
     const cache = await this.#store.catchUp(kind);
+    const unreadable = cache.unreadable.objects(namespace);
+    const objects = cache.current
+      .values(rangeOfNamespace(namespace))
+      .filter(({ management }) => management !== "objects")
+      .toArray();
     let isEmpty = true;
-    for (const entry of cache.unreadable.objects(namespace)) {
-      if (!(await isWanted())) return true;
+    let isCancelled = false;
+    const mayContinue = async (): Promise<boolean> => {
+      if (!isCancelled && !(await isWanted())) isCancelled = true;
+      return !isCancelled;
+    };
+    await mapLimited(unreadable, deletesInFlight, async (entry) => {
+      if (!(await mayContinue())) return;
       // Only kube-apiserver can mark such an object as terminating.
       if (entry.hasFinalizers === true) isEmpty = false;
       else await removeUnreadable(this.#store, kind, entry);
-    }
-    const objects = [...cache.values()].filter(
-      (object) =>
-        object.management !== "objects" &&
-        (namespace === undefined || object.namespace === namespace),
-    );
-    for (const object of objects) {
+    });
+    await mapLimited(objects, deletesInFlight, async (object) => {
       const { revision } = cache.get(object) ?? object;
-      if (!(await isWanted())) return true;
+      if (!(await mayContinue())) return;
       // Only an object that really runs needs time to stop.
       const gracePeriodSeconds = object.management === "status" ? undefined : 0;
       // Any version from before the container was last checked may go, or a busy object would stay.
@@ -265,8 +275,8 @@ export class Cleaner {
         onlyAt: revision,
       });
       if (!isGone) isEmpty = false;
-    }
-    return isEmpty;
+    });
+    return isEmpty || isCancelled;
   }
 
   /** If the object has finalizers, removing one is a change that schedules it again. */

@@ -19,6 +19,8 @@ const leaseMs = 15_000;
  * The holder sends no write after this time, which leaves the rest for a write that is in flight.
  */
 const holdMs = 10_000;
+/** Writes that wait for each other use one Lease for this long. Then other servers get a chance. */
+const shareMs = 1_000;
 const longestPauseMs = 50;
 /** kube-apiserver's request timeout. */
 const waitMs = 60_000;
@@ -26,7 +28,18 @@ const waitMs = 60_000;
 interface Held {
   readonly revision: Revision;
   readonly expiry: AbortSignal;
+  /** The value of `performance.now()` when it was requested. */
+  readonly since: number;
 }
+
+/** This server's tasks for the lock of one kind. */
+interface Turns {
+  waiting: number;
+  /** The Lease that a task has left to the next one. */
+  handedOver?: Held | undefined;
+}
+
+const turnsByStore = new WeakMap<ObjectStore, Map<string, Turns>>();
 
 /**
  * @param task Must pass the signal to its write. It is aborted before the lock is lost.
@@ -37,16 +50,23 @@ export function withKindLock<Result>(
   kind: Kind,
   task: (expiry: AbortSignal | undefined) => Promise<Result>,
 ): Promise<Result> {
+  const turns = turnsByStore
+    .getOrInsertComputed(store, () => new Map())
+    .getOrInsert(kind.plural, { waiting: 0 });
+  turns.waiting++;
   return store.queue.run(`lock ${kind.plural}`, async () => {
+    turns.waiting--;
     const { backend } = store;
     const ref = { kind: leaseKind.kind, namespace: leaseNamespace, name: `engenho-${kind.plural}` };
     if (!needsLease(store, ref)) return task(undefined);
-    const { revision, expiry } = await acquire(store, ref);
+    const held = turns.handedOver ?? (await acquire(store, ref));
+    turns.handedOver = undefined;
     try {
-      return await task(expiry);
+      return await task(held.expiry);
     } finally {
+      if (turns.waiting > 0 && performance.now() - held.since < shareMs) turns.handedOver = held;
       // If this fails, the Lease expires.
-      await backend.delete(ref, { ifRevision: revision }).catch(() => {});
+      else await backend.delete(ref, { ifRevision: held.revision }).catch(() => {});
     }
   });
 }
@@ -76,9 +96,10 @@ async function acquire(store: ObjectStore, ref: ResourceRef): Promise<Held> {
     const ifRevision =
       seen !== undefined && performance.now() - seen.at >= leaseMs ? seen.revision : "absent";
     const expiry = AbortSignal.timeout(holdMs);
+    const since = performance.now();
     try {
       const { revision } = await store.backend.apply("json", body, { ifRevision });
-      return { revision, expiry };
+      return { revision, expiry, since };
     } catch (error) {
       if (!BackendError.is(error, "conflict")) throw error;
     }
