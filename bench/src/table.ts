@@ -71,7 +71,7 @@ function rowsOfCase(result: CaseResult): readonly string[][] {
       range(row.figure, (value) => figure(value, result)),
       row.ratio === null ? "" : `${ratio(row.ratio.median)} (${range(row.ratio, ratio)})`,
       row === targeted && result.bar !== null
-        ? `${barText(result.bar, row)} ${result.isMet === true ? "met" : "MISSED"}`
+        ? `${barText(result.bar, row, result)} ${result.isMet === true ? "met" : "MISSED"}`
         : "",
     ],
     ...(row.heap === null || row.role === "floor"
@@ -90,8 +90,8 @@ function rowsOfCase(result: CaseResult): readonly string[][] {
   ]);
 }
 
-function barText(bar: Bar, row: Row): string {
-  const unit = row.role === "subject" ? " s" : "";
+function barText(bar: Bar, row: Row, result: CaseResult): string {
+  const unit = row.role === "subject" ? ` ${shortUnit(result)}` : "";
   return "atLeast" in bar ? `≥ ${bar.atLeast}${unit}` : `≤ ${bar.atMost}${unit}`;
 }
 
@@ -101,7 +101,8 @@ function shortUnit({ unit }: CaseResult): string {
 
 function figure(value: number, { measures, unit }: CaseResult): string {
   if (unit === "bytes") return (value / 1e6).toFixed(1);
-  if (measures === "seconds") return value < 0.1 ? value.toPrecision(2) : value.toFixed(1);
+  if (measures === "seconds")
+    return value < (unit === "s" ? 0.1 : 1) ? value.toPrecision(2) : value.toFixed(1);
   return Math.round(value).toLocaleString("en-GB");
 }
 

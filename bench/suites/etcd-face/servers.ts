@@ -93,16 +93,17 @@ export const reference: ServerKind = {
   },
 };
 
-/** Resolves when `/health` answers. */
+/** Resolves when the server answers at `healthPath`. */
 export async function startServer(
   file: string,
   args: readonly string[],
   url: string,
+  healthPath = "/health",
 ): Promise<Server> {
   const workspace = await openWorkspace();
   // An empty environment, so that both run with their default settings.
   const child = await workspace.start("server", file, args, { environment: {} });
-  while ((await fetch(`${url}/health`).catch(() => undefined))?.ok !== true) {
+  while ((await fetch(`${url}${healthPath}`).catch(() => undefined))?.ok !== true) {
     if (!child.running) throw new Error(`the server has exited: ${workspace.endOfLog("server")}`);
     await sleep(50);
   }

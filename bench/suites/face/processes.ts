@@ -3,14 +3,13 @@
  * beside the bare SDK.
  */
 
-import { execFile, spawn } from "node:child_process";
+import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { globSync, readFileSync } from "node:fs";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { promisify } from "node:util";
 import {
   etcd,
   freePorts,
@@ -19,11 +18,10 @@ import {
   startControlPlane,
 } from "@engenho/testbed";
 import type { BenchCase, Contestant } from "../../src/bench-case.ts";
-import { command } from "./built-command.ts";
+import { command, cpuSecondsOf } from "./built-command.ts";
 
 const server = await serverForTests(kubeApiserver);
 const storage = await serverForTests(etcd);
-const run = promisify(execFile);
 
 interface Usage {
   readonly cpuSeconds: number;
@@ -112,9 +110,6 @@ function startUp(name: string, measures: "seconds" | "memory"): BenchCase {
   };
 }
 
-/** Preloaded into a process, so that it reports its own CPU time when it exits. */
-const reportCpu = `data:text/javascript,process.on("exit", () => console.error("cpu", Object.values(process.cpuUsage()).reduce((a, b) => a + b)))`;
-
 const sdkProgram = `
   import { readFileSync } from "node:fs";
   import { createInMemoryBackend } from "@engenho/sdk";
@@ -140,9 +135,7 @@ function applier(name: string, argsFor: (file: string) => readonly string[]): Co
       let seconds = 0;
       return {
         async run() {
-          const args = ["--import", reportCpu, ...argsFor(file)];
-          const { stderr } = await run(process.execPath, args, { cwd: import.meta.dirname });
-          seconds = Number(/^cpu (\d+)$/m.exec(stderr)?.[1]) / 1e6;
+          seconds = await cpuSecondsOf(argsFor(file));
         },
         figure: () => seconds,
         close: () => rm(directory, { recursive: true }),
