@@ -110,8 +110,9 @@ const pagesAmongWrites = (shape: Shape): Operation<Held> => ({
   run: (held) => listPages(held, update),
 });
 
+/** A thread's CPU time can advance in steps of 4 ms, so quick operations need many calls. */
 const inMemory: readonly Operation<Held>[] = [
-  { name: "create", job: "constant", calls: 500, run: create },
+  { name: "create", job: "constant", calls: 1_000, run: create },
   { name: "update", job: "constant", calls: 2_000, run: update },
   { name: "delete", job: "constant", calls: 2_000, before: create, run: remove },
   { name: "get", job: "constant", calls: 20_000, run: ({ store }) => store.get(existing, "json") },
@@ -125,11 +126,13 @@ const inMemory: readonly Operation<Held>[] = [
   {
     name: "a write and a namespace's list",
     job: "constant",
+    calls: 2_000,
     run: (held) => afterUpdate(held, () => held.store.list("ConfigMap", someNamespace, "json")),
   },
   {
     name: "a write and a page",
     job: "constant",
+    calls: 2_000,
     run: (held) =>
       afterUpdate(held, () => held.store.list("ConfigMap", undefined, "json", { limit: 50 })),
   },
@@ -137,16 +140,23 @@ const inMemory: readonly Operation<Held>[] = [
   {
     name: "list by label",
     job: "linear",
+    calls: 20,
     run: ({ store }) => store.list("ConfigMap", undefined, "json", { labelSelector: "app=web" }),
   },
   { name: "all pages", job: "linear", run: (held) => listPages(held) },
   pagesAmongWrites("one kind"),
   pagesAmongWrites("one namespace"),
   { name: "watch of a kind", job: "linear", run: (held) => replay(held, undefined) },
-  { name: "watch of a namespace", job: "constant", run: (held) => replay(held, someNamespace) },
+  {
+    name: "watch of a namespace",
+    job: "constant",
+    calls: 2_000,
+    run: (held) => replay(held, someNamespace),
+  },
   {
     name: "a write and a resumed watch",
     job: "constant",
+    calls: 2_000,
     run: (held) => afterUpdate(held, () => replay(held, undefined, held.cursor)),
   },
   { name: "snapshot", job: "linear", run: ({ store }) => store.snapshot() },
