@@ -1,5 +1,5 @@
 /**
- * `engenho apply -f` and `delete -f` on a PostgreSQL store, whose time is that of their round trips.
+ * `engenho apply -f` and `delete -f` on PostgreSQL, where round trips take most of the time.
  * The baseline is the built checkout that `ENGENHO_BASELINE` names.
  */
 

@@ -22,7 +22,7 @@ function terminalOf(stdout: string[], stderr: string[]): Terminal {
   };
 }
 
-/** A store in which a write takes longer the earlier it was sent, so that later ones overtake it. */
+/** A store in which a write takes longer the earlier it was sent, so later ones overtake it. */
 async function slowStore(overrides: Partial<StoreBackend> = {}) {
   const store = await createInMemoryBackend({ defaultNamespace: "default" });
   const writes = { inFlight: 0, most: 0 };
