@@ -10,7 +10,8 @@ import * as fc from "fast-check";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { KindState } from "../src/cache/kind-state.ts";
 import { SortedMap } from "../src/cache/sorted-map.ts";
-import { createKubeApi, type KubeApi } from "../src/index.ts";
+import { type KubeApi, openApi } from "../src/create-kube-api.ts";
+import { builtInKind } from "../src/kinds/built-in-kinds.ts";
 import { manifest } from "./support.ts";
 
 interface Item {
@@ -56,8 +57,12 @@ async function list(api: KubeApi, path: string): Promise<List> {
   return JSON.parse(text) as List;
 }
 
-/** The cache gets the writes of a store in memory without I/O. */
-const settle = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+/** `settle` waits until the API has seen the writes that went to the store directly. */
+async function apiOf(store: StoreBackend) {
+  const { api, context } = await openApi(store, {});
+  const cache = await context.store.cacheOf(builtInKind("Secret"));
+  return { api, settle: () => cache.catchUp() };
+}
 
 describe("among writes", () => {
   // "-" sorts before the "/" that ends a namespace, and "0" directly after it.
@@ -133,7 +138,8 @@ describe("among writes", () => {
     const property = fc.asyncProperty(items, steps, async (initial, planned) => {
       await using store = await createInMemoryBackend();
       await restore(store, initial);
-      await using api = await createKubeApi(store);
+      const { api: opened, settle } = await apiOf(store);
+      await using api = opened;
       let model = new Map(initial.map((one) => [keyOf(one), one]));
       const history: { readonly version: string; readonly state: readonly Item[] }[] = [];
       /** A token stays here after its use, because a client may repeat a request. */
@@ -182,7 +188,7 @@ describe("in a large kind", () => {
   async function open() {
     const store = await createInMemoryBackend();
     await restore(store, numbered(count));
-    const api = await createKubeApi(store);
+    const { api, settle } = await apiOf(store);
     onTestFinished(async () => {
       vi.restoreAllMocks();
       await api.close();
@@ -199,11 +205,11 @@ describe("in a large kind", () => {
     });
     const walks = [vi.spyOn(SortedMap, "from"), vi.spyOn(KindState.prototype, "values")];
     const expectNoWalk = (): void => walks.forEach((walk) => expect(walk).not.toHaveBeenCalled());
-    return { store, api, work, expectNoWalk };
+    return { store, api, settle, work, expectNoWalk };
   }
 
   test("each page visits its own objects, and no write is undone for it", async () => {
-    const { store, api, work, expectNoWalk } = await open();
+    const { store, api, settle, work, expectNoWalk } = await open();
     const changes = vi.spyOn(SortedMap.prototype, "with");
     let pages = 0;
     for (let token: string | undefined = ""; token !== undefined; pages++) {
@@ -234,7 +240,7 @@ describe("in a large kind", () => {
   });
 
   test("an unfinished list outlives the history, until it has not been used for minutes", async () => {
-    const { store, api } = await open();
+    const { store, api, settle } = await open();
     vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
     onTestFinished(() => void vi.useRealTimers());
     const first = await list(api, pathOf(undefined, { limit: "1" }));
