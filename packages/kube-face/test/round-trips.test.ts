@@ -1,5 +1,6 @@
 /** Work on many objects shares the store's round trips. */
 
+import { setTimeout as sleep } from "node:timers/promises";
 import { createInMemoryBackend, type StoreBackend, wrapBackend } from "@engenho/sdk";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { createKubeApi } from "../src/index.ts";
@@ -32,7 +33,10 @@ test("a Namespace is emptied with 32 deletes in flight", async () => {
 });
 
 /** Creates ten Services at once, and returns the store's writes in their order. */
-async function writesOfServices(onWrite: () => void): Promise<readonly string[]> {
+async function writesOfServices(
+  onWrite: () => void,
+  onRelease?: (writes: readonly string[]) => void,
+): Promise<readonly string[]> {
   await using store = await createInMemoryBackend();
   const writes: string[] = [];
   const shared: StoreBackend = wrapBackend(store, {
@@ -47,6 +51,7 @@ async function writesOfServices(onWrite: () => void): Promise<readonly string[]>
     async delete(ref, options) {
       await store.delete(ref, options);
       writes.push("release");
+      onRelease?.(writes);
     },
   });
   await using api = await createKubeApi(shared);
@@ -74,3 +79,18 @@ test.each([
     expect(writes).toEqual(servicesPerLease.flatMap(turnOf));
   },
 );
+
+test("a busy server leaves the Lease free for long enough that a waiting server finds it so", async () => {
+  let now = 0;
+  const clock = vi.spyOn(performance, "now").mockImplementation(() => now);
+  onTestFinished(() => clock.mockRestore());
+  const writesMeanwhile: Promise<number>[] = [];
+  await writesOfServices(
+    () => void (now += 200),
+    (writes) => {
+      const { length } = writes;
+      writesMeanwhile.push(sleep(40).then(() => writes.length - length));
+    },
+  );
+  expect(await Promise.all(writesMeanwhile)).toEqual([0, 0, 0]);
+});

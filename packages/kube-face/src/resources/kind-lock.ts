@@ -37,6 +37,8 @@ interface Turns {
   waiting: number;
   /** The Lease that a task has left to the next one. */
   handedOver?: Held | undefined;
+  /** Set if the last Lease was released although tasks were waiting for it. */
+  mustYield?: boolean;
 }
 
 const turnsByStore = new WeakMap<ObjectStore, Map<string, Turns>>();
@@ -59,14 +61,20 @@ export function withKindLock<Result>(
     const { backend } = store;
     const ref = { kind: leaseKind.kind, namespace: leaseNamespace, name: `engenho-${kind.plural}` };
     if (!needsLease(store, ref)) return task(undefined);
+    // Other servers poll, and would rarely hit the moment between a release and the next request.
+    if (turns.mustYield === true) await sleep(longestPauseMs);
+    turns.mustYield = false;
     const held = turns.handedOver ?? (await acquire(store, ref));
     turns.handedOver = undefined;
     try {
       return await task(held.expiry);
     } finally {
       if (turns.waiting > 0 && performance.now() - held.since < shareMs) turns.handedOver = held;
-      // If this fails, the Lease expires.
-      else await backend.delete(ref, { ifRevision: held.revision }).catch(() => {});
+      else {
+        turns.mustYield = turns.waiting > 0;
+        // If this fails, the Lease expires.
+        await backend.delete(ref, { ifRevision: held.revision }).catch(() => {});
+      }
     }
   });
 }
