@@ -36,3 +36,20 @@ test("any delete finishes one that was interrupted", async () => {
   expect(body).toHaveProperty("metadata.name");
   expect(body).not.toHaveProperty("metadata.ownerReferences");
 });
+
+test("the server finishes an interrupted delete, which would keep its Namespace for ever", async () => {
+  const { send, store } = await serve();
+  await send("POST", "/api/v1/namespaces", { metadata: { name: "shop" } });
+  const marks = { finalizers: ["orphan"], deletionTimestamp: "2026-01-01T00:00:00Z" };
+  for (const namespace of ["default", "shop"]) {
+    const metadata = { name: "owner", namespace, uid: namespace, ...marks };
+    await store.apply("json", manifest({ apiVersion: "v1", kind: "ConfigMap", metadata }));
+  }
+  await send("POST", configMaps, dependentOf("default"));
+  await send("DELETE", "/api/v1/namespaces/shop");
+  for (const path of [`${configMaps}/owner`, "/api/v1/namespaces/shop"])
+    await expect.poll(async () => (await send("GET", path)).status, { timeout: 20_000 }).toBe(404);
+  const { body } = await send("GET", `${configMaps}/dependent`);
+  expect(body).toHaveProperty("metadata.name");
+  expect(body).not.toHaveProperty("metadata.ownerReferences");
+});

@@ -1,7 +1,7 @@
 /**
  * Finishes the deletions that controllers finish in a cluster: namespaces, definitions, foreground
- * deletions, and Pods whose grace period is over. It never touches an object that the backend's
- * system manages.
+ * and orphaning deletions, and Pods whose grace period is over. It never touches an object that the
+ * backend's system manages.
  */
 
 import { mapLimited } from "@engenho/sdk/internal";
@@ -19,6 +19,7 @@ import { isBuiltIn, type Kind, storeKind } from "../kinds/kind.ts";
 import { withMetadata } from "../values/json.ts";
 import { at, textAt } from "../values/read.ts";
 import { deleteObject } from "./delete-object.ts";
+import { orphanDependents } from "./delete-orphaning.ts";
 import { dependentsOf, removeOwner } from "./dependents.ts";
 import {
   finalizersOf,
@@ -28,6 +29,7 @@ import {
   hasFinalizers,
   isBeingDeleted,
   isStopping,
+  orphanFinalizer,
   ownersOf,
 } from "./finalizers.ts";
 import { definitionKind, namespaceKind, type ObjectStore } from "./object-store.ts";
@@ -80,6 +82,10 @@ export class Cleaner {
   async finish(kind: Kind, key: ObjectKey): Promise<boolean> {
     const object = await this.#terminating(kind, key);
     if (object === undefined) return true;
+    if (finalizersOf(object.stored).includes(orphanFinalizer)) {
+      // The request that marked the object does this itself, unless it is interrupted.
+      await orphanDependents(this.#store, kind, object, uidOf(kind, object));
+    }
     if (finalizersOf(object.stored).includes(foregroundFinalizer)) {
       if (!(await this.#deleteDependents(kind, object))) return false;
     }

@@ -1,6 +1,6 @@
 /** Deletes an object and keeps its dependents. */
 
-import type { CachedObject } from "../cache/cached-object.ts";
+import type { CachedObject, ObjectKey } from "../cache/cached-object.ts";
 import { ApiError } from "../http/api-error.ts";
 import { isBuiltIn, type Kind } from "../kinds/kind.ts";
 import { type JsonObject, withMetadata } from "../values/json.ts";
@@ -44,13 +44,26 @@ export async function deleteOrphaning(
   owner: CachedObject,
   options: DeleteOptions,
 ): Promise<DeleteResult> {
-  const { namespace, name } = owner;
   const marked = await deleteObject(store, kind, owner, {
     ...options,
     propagationPolicy: "Orphan",
   });
   const uid = textAt(marked.object, "metadata", "uid");
-  if (uid === undefined) return marked;
+  if (uid !== undefined) await orphanDependents(store, kind, owner, uid);
+  return marked;
+}
+
+/**
+ * Releases the dependents of a marked owner, and then the owner.
+ *
+ * @throws ApiError @throws BackendError
+ */
+export async function orphanDependents(
+  store: ObjectStore,
+  kind: Kind,
+  { namespace, name }: ObjectKey,
+  uid: string,
+): Promise<void> {
   for (const dependent of await dependentsOf(store, namespace, uid)) {
     await removeOwner(store, dependent, uid).catch(ignoreMissing);
   }
@@ -63,7 +76,6 @@ export async function deleteOrphaning(
   await writeObject(store, { kind, namespace, name, verb: "internal", change: release }).catch(
     ignoreMissing,
   );
-  return marked;
 }
 
 function ignoreMissing(error: unknown): void {
