@@ -1,8 +1,10 @@
 /** The order of a delete that keeps an object's dependents. */
 
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { KindCache } from "../src/cache/kind-cache.ts";
 import { textAt } from "../src/values/read.ts";
-import { configMaps, manifest, serve, watch } from "./support.ts";
+import { podSpec } from "./parity/client.ts";
+import { configMaps, manifest, mergePatch, serve, watch } from "./support.ts";
 
 function dependentOf(uid: string | undefined): object {
   const ownerReferences = [{ apiVersion: "v1", kind: "ConfigMap", name: "owner", uid }];
@@ -49,6 +51,27 @@ test("the server finishes an interrupted delete, which would keep its Namespace 
   await send("DELETE", "/api/v1/namespaces/shop");
   for (const path of [`${configMaps}/owner`, "/api/v1/namespaces/shop"])
     await expect.poll(async () => (await send("GET", path)).status, { timeout: 20_000 }).toBe(404);
+  const { body } = await send("GET", `${configMaps}/dependent`);
+  expect(body).toHaveProperty("metadata.name");
+  expect(body).not.toHaveProperty("metadata.ownerReferences");
+});
+
+test("only the first owner's delete scans the store, and later ones see the current references", async () => {
+  const { send } = await serve();
+  const jobs = "/apis/batch/v1/namespaces/default/jobs";
+  const spec = { template: { spec: { ...podSpec(), restartPolicy: "Never" } } };
+  const uids: (string | undefined)[] = [];
+  for (const name of ["a", "b", "c"]) {
+    const { body } = await send("POST", jobs, { metadata: { name }, spec });
+    uids.push(textAt(body, "metadata", "uid"));
+  }
+  await send("POST", configMaps, dependentOf("other"));
+  await send("DELETE", `${jobs}/a`);
+  await send("PATCH", `${configMaps}/dependent`, dependentOf(uids[2]), mergePatch);
+  const scan = vi.spyOn(KindCache.prototype, "values");
+  onTestFinished(() => scan.mockRestore());
+  expect((await send("DELETE", jobs)).status).toBe(200);
+  expect(scan.mock.contexts.filter((cache) => (cache as KindCache).size > 0)).toHaveLength(0);
   const { body } = await send("GET", `${configMaps}/dependent`);
   expect(body).toHaveProperty("metadata.name");
   expect(body).not.toHaveProperty("metadata.ownerReferences");

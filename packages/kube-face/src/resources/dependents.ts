@@ -1,9 +1,10 @@
 /** Finds and releases the objects that name another object as their owner. */
 
-import type { CachedObject } from "../cache/cached-object.ts";
+import { type CachedObject, cacheKey } from "../cache/cached-object.ts";
+import type { KindCache } from "../cache/kind-cache.ts";
 import type { Kind } from "../kinds/kind.ts";
 import { withMetadata } from "../values/json.ts";
-import { at } from "../values/read.ts";
+import { at, textAt } from "../values/read.ts";
 import { ownersOf } from "./finalizers.ts";
 import type { ObjectStore } from "./object-store.ts";
 import { writeObject } from "./write-object.ts";
@@ -23,15 +24,47 @@ export async function dependentsOf(
   for (const kind of await store.kindsInUse()) {
     if (namespace !== undefined && !kind.isNamespaced) continue;
     if (store.managementOf(kind, namespace) === "objects") continue;
-    for (const object of (await store.catchUp(kind)).values()) {
-      const isOwned = ownersOf(object.stored).some((owner) => at(owner, "uid") === uid);
+    const owned = indexOf(await store.catchUp(kind)).get(uid);
+    for (const object of owned?.values() ?? []) {
       // An owner reference cannot point into another namespace.
       const isInScope = namespace === undefined || object.namespace === namespace;
-      if (isOwned && isInScope && object.management !== "objects")
-        dependents.push({ kind, object });
+      if (isInScope && object.management !== "objects") dependents.push({ kind, object });
     }
   }
   return dependents;
+}
+
+/** By an owner's uid, and then by their own key. */
+type OwnedObjects = ReadonlyMap<string, ReadonlyMap<string, CachedObject>>;
+
+/** Deleting many owners must not scan the store for each. */
+const indexes = new WeakMap<KindCache, OwnedObjects>();
+
+function indexOf(cache: KindCache): OwnedObjects {
+  return indexes.getOrInsertComputed(cache, () => {
+    const index = new Map<string, Map<string, CachedObject>>();
+    const add = (object: CachedObject): void => {
+      for (const uid of ownerUidsOf(object))
+        index.getOrInsertComputed(uid, () => new Map()).set(cacheKey(object), object);
+    };
+    const remove = (object: CachedObject): void => {
+      for (const uid of ownerUidsOf(object)) {
+        const owned = index.get(uid);
+        owned?.delete(cacheKey(object));
+        if (owned?.size === 0) index.delete(uid);
+      }
+    };
+    for (const object of cache.values()) add(object);
+    cache.listen(({ type, object, before }) => {
+      if (before !== undefined) remove(before);
+      if (type !== "DELETED") add(object);
+    });
+    return index;
+  });
+}
+
+function ownerUidsOf({ stored }: CachedObject): readonly string[] {
+  return ownersOf(stored).flatMap((owner) => textAt(owner, "uid") ?? []);
 }
 
 /**
