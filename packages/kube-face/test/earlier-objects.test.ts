@@ -199,3 +199,28 @@ test("engenho apply brings back an export with its uid", async () => {
   const path = `${apps}/deployments/a?fieldManager=engenho`;
   expect((await send("PATCH", path, exported, applyPatch)).status).toBe(201);
 });
+
+test("a list item that lacks a part of its key is applied again as the same item, and can be corrected", async () => {
+  const withConstraint = (constraint: JsonObject) => ({
+    apiVersion: "apps/v1",
+    kind: "Deployment",
+    metadata: { name: "a" },
+    spec: {
+      selector: { matchLabels: { app: "a" } },
+      template: {
+        metadata: { labels: { app: "a" } },
+        spec: { ...podSpec(), topologySpreadConstraints: [constraint] },
+      },
+    },
+  });
+  const partial = { maxSkew: 1, topologyKey: "zone" };
+  const complete = { ...partial, whenUnsatisfiable: "DoNotSchedule" };
+  const { apply } = await serveStored(withConstraint(partial), `${apps}/deployments`);
+  const constraintsAfter = async (constraint: JsonObject) => {
+    const { body } = await apply(withConstraint(constraint));
+    return listAt(body, "spec", "template", "spec", "topologySpreadConstraints");
+  };
+  expect(await constraintsAfter(partial)).toMatchObject([partial]);
+  expect(await constraintsAfter(partial)).toMatchObject([partial]);
+  expect(await constraintsAfter(complete)).toEqual([complete]);
+});

@@ -137,13 +137,15 @@ function fieldShape(field: Field): Shape {
   const list: Shape = isOptional ? { element } : { element, zero: null };
   if (ownedBy === undefined || ownedBy === "atomic") return list;
   if (ownedBy === "set") return { ...list, itemStep: setStep };
+  return { ...list, itemStep: keyedStep(ownedBy, (item, key) => keyValueOf(item, key, type)) };
+}
+
+function keyValueOf(item: Json, key: string, type: string): Json | undefined {
   // `protocol` is the only list key of a built-in type that has a default.
-  return {
-    ...list,
-    itemStep: keyedStep(ownedBy, (item, key) =>
-      key === "protocol" ? (textAt(item, key) ?? "TCP") : (at(item, key) ?? undefined),
-    ),
-  };
+  if (key === "protocol") return textAt(item, key) ?? "TCP";
+  const value = at(item, key) ?? undefined;
+  // A read shows a missing key as its zero value, and the item must still be the same.
+  return value === typeShape(type).field?.(key)?.zero ? undefined : value;
 }
 
 const schemaShapes = new WeakMap<object, Shape>();
