@@ -224,3 +224,16 @@ test("a list item that lacks a part of its key is applied again as the same item
   expect(await constraintsAfter(partial)).toMatchObject([partial]);
   expect(await constraintsAfter(complete)).toEqual([complete]);
 });
+
+test("an integer that is stored with an exponent is shown in digits, and can be applied again", async () => {
+  const spec = { ...podSpec(), restartPolicy: "Never", activeDeadlineSeconds: JSON.rawJSON("1e2") };
+  const job = {
+    apiVersion: "batch/v1",
+    kind: "Job",
+    metadata: { name: "a" },
+    spec: { template: { spec } },
+  };
+  const { read, apply } = await serveStored(job, "/apis/batch/v1/namespaces/default/jobs");
+  expect(at(await read(), "spec", "template", "spec", "activeDeadlineSeconds")).toBe(100);
+  expect((await apply(job)).status).toBe(200);
+});
