@@ -237,3 +237,16 @@ test("an integer that is stored with an exponent is shown in digits, and can be 
   expect(at(await read(), "spec", "template", "spec", "activeDeadlineSeconds")).toBe(100);
   expect((await apply(job)).status).toBe(200);
 });
+
+test("applying an autoscaling/v1 manifest without a target again writes nothing", async () => {
+  const { send } = await serve();
+  const autoscaler = {
+    apiVersion: "autoscaling/v1",
+    kind: "HorizontalPodAutoscaler",
+    metadata: { name: "a" },
+    spec: { maxReplicas: 2, scaleTargetRef: { kind: "Deployment", name: "a" } },
+  };
+  const path = "/apis/autoscaling/v1/namespaces/default/horizontalpodautoscalers/a?fieldManager=a";
+  const first = await send("PATCH", path, autoscaler, applyPatch);
+  expect((await send("PATCH", path, autoscaler, applyPatch)).body).toEqual(first.body);
+});

@@ -71,7 +71,10 @@ function withMetrics(autoscaler: JsonObject, before: JsonObject | undefined): Js
   const spec = objectAt(autoscaler, "spec");
   // A status update carries the stored spec, which is already in v2.
   if (spec["metrics"] !== undefined) return autoscaler;
-  const averageUtilization = spec[percentage];
+  // A client that sends back the default which it was shown changes nothing.
+  const hadNoMetrics = before !== undefined && listAt(before, "spec", "metrics").length === 0;
+  const isShownDefault = hadNoMetrics && spec[percentage] === defaultUtilization;
+  const averageUtilization = isShownDefault ? undefined : spec[percentage];
   const target = { type: "Utilization", averageUtilization };
   const cpu = { type: "Resource", resource: { name: "cpu", target } };
   const others = listAt(before, "spec", "metrics").filter((one) => utilization(one) === undefined);
