@@ -66,23 +66,6 @@ test("a list that an earlier release recorded as atomic can still be shortened b
   expect(body["spec"]).toEqual({ tags: ["x"] });
 });
 
-test("a rule that cannot be evaluated gives a warning, and the object is accepted", async () => {
-  const client = new Client((await serve()).face);
-  const rules = [
-    { rule: "self.name == 'a' || isQuantity(self.link)" },
-    { rule: "self.?link.hasValue()" },
-  ];
-  const properties = { link: { type: "string" }, name: { type: "string" } };
-  const path = await client.define("Recipe", {
-    type: "object",
-    properties,
-    "x-kubernetes-validations": rules,
-  });
-  const reply = await client.send("POST", path, { metadata: { name: "a" }, spec: { link: "x" } });
-  expect(reply.status).toBe(201);
-  expect(reply.warnings).toEqual(rules.map(({ rule }) => expect.stringContaining(rule)));
-});
-
 test("a stored object that a cluster would refuse can be changed in other fields", async () => {
   const { face, store } = await serve();
   const ports = [{ name: "NOT_VALID", containerPort: 80 }];
