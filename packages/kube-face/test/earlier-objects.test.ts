@@ -250,3 +250,13 @@ test("applying an autoscaling/v1 manifest without a target again writes nothing"
   const first = await send("PATCH", path, autoscaler, applyPatch);
   expect((await send("PATCH", path, autoscaler, applyPatch)).body).toEqual(first.body);
 });
+
+test("a manager can correct an item that it has applied with a blank key", async () => {
+  const container = { 'k:{"name":"web"}': { "f:env": { 'k:{"name":""}': {} } } };
+  const fieldsV1 = { "f:spec": { "f:template": { "f:spec": { "f:containers": container } } } };
+  const object = deployment("a", {}, { env: [{ name: "" }] });
+  const { apply } = await serveStored(object, `${apps}/deployments`, { managers: ["a"], fieldsV1 });
+  const { body } = await apply(deployment("a", {}, { env: [{ name: "A" }] }));
+  const containers = listAt(body, "spec", "template", "spec", "containers");
+  expect(containers).toMatchObject([{ env: [{ name: "A" }] }]);
+});

@@ -152,11 +152,17 @@ function expandAtomicLists(fields: FieldSet, value: Json, shape: Shape): FieldSe
   const parts = partsOf(value, shape);
   return nodeOf(
     fields.isMember,
-    [...fields.children].map(([step, child]) => {
+    [...fields.children].map(([recorded, child]) => {
+      const step = parts?.has(recorded) === true ? recorded : currentStep(recorded, shape);
       const part = parts?.get(step);
       return [step, part === undefined ? child : expandAtomicLists(child, part.value, part.shape)];
     }),
   );
+}
+
+/** Earlier releases recorded a blank key, which is now left out of an item's step. */
+function currentStep(step: string, { itemStep }: Shape): string {
+  return step.startsWith("k:") && itemStep ? itemStep(parseJson(step.slice(2))) : step;
 }
 
 /**
