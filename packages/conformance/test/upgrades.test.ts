@@ -38,6 +38,12 @@ async function run(args: readonly string[], environment: Record<string, string> 
   return { status, output: stdout + stderr, statuses };
 }
 
+test("--filter upgrade selects every requirement that needs the last release", () => {
+  const upgrades = requirements.filter(({ section }) => section === "upgrades");
+  expect(upgrades.length).toBeGreaterThan(0);
+  expect(upgrades.filter(({ title }) => !title.includes("upgrade"))).toEqual([]);
+});
+
 describe("a subject", () => {
   test("with a correct migration passes, also when it is wrapped", async () => {
     const wrapped = { ...wrapSubject(correct, (same) => same), module: correct.module as string };
@@ -45,8 +51,8 @@ describe("a subject", () => {
     expect(report.requirements).toMatchObject(ids.map((id) => ({ id, status: "passed" })));
   });
 
-  test("that migrates under its lock passes beside a second process", async () => {
-    const racing = ["DUR-036", "DUR-037"];
+  test("that migrates under its lock passes beside a second process, and on a full disk", async () => {
+    const racing = ["DUR-036", "DUR-037", "DUR-038"];
     const report = await runAll(requirements, correct, { ids: racing, quick: true });
     expect(report.requirements).toMatchObject(racing.map((id) => ({ id, status: "passed" })));
   });
@@ -177,6 +183,15 @@ describe("a store on a server", () => {
     const { output } = await run(["test/fixtures/two-releases.ts", "--filter=DUR-037"], { SERVER });
     expect(output).toMatch(/migrate under one lock: .* after 1 of its requests/s);
     expect([...values.keys()]).toEqual([]);
+  });
+
+  test.each([
+    ["unsafe", /connection was cut after 3 of its requests: all 3 resources are missing/],
+    ["safe", /^Conformant/m],
+  ])("has the connection of its %s migration cut", async (MIGRATION, message) => {
+    const { SERVER } = await startServer();
+    const args = ["test/fixtures/two-releases.ts", "--filter=DUR-038"];
+    expect((await run(args, { SERVER, MIGRATION })).output).toMatch(message);
   });
 
   test("passes under vitest with a safe migration", async () => {

@@ -49,10 +49,24 @@ export const heldStoreMutants: readonly Mutant[] = [
     make: logFile("removes-stale-lock"),
   },
   {
+    id: "lock-file-removed-on-close",
+    title: "removes its lock's file when it closes, although another process is about to lock it",
+    breaks: ["CORE-017"],
+    says: /^two processes wrote to the exclusive store: .*never remove/,
+    make: logFile("removes-lock-file"),
+  },
+  {
+    id: "lock-released-before-save",
+    title: "releases its lock, and then saves its file",
+    breaks: ["CORE-017"],
+    says: /^one process lost what another had written: release the lock only after the last save/,
+    make: logFile("unlocks-before-save"),
+  },
+  {
     id: "lock-after-read",
     title: "reads its file before it takes the lock",
     breaks: ["CORE-017"],
-    says: /^an open lost what another process had written: take the lock before you read .* \(a second/,
+    says: /^one process lost what another had written: take the lock before you read .* \(a second/,
     make: logFile("reads-before-lock"),
   },
   {
@@ -60,7 +74,7 @@ export const heldStoreMutants: readonly Mutant[] = [
     title:
       "creates its file before it takes the lock, over one that another process has just filled",
     breaks: ["CORE-017"],
-    says: /^an open lost what another process had written: .* \(in a new store/,
+    says: /^one process lost what another had written: .* \(in a new store/,
     make: earlyFile,
   },
   {

@@ -7,7 +7,7 @@ import { remoteSubject } from "../subjects/remote/subject.ts";
 import { twoLayouts } from "../subjects/two-layouts.ts";
 
 /** Each of these first checks that a plain upgrade keeps the resources. */
-const laterChecks = ["DUR-032", "DUR-033", "DUR-034", "DUR-036", "DUR-037"];
+const laterChecks = ["DUR-032", "DUR-033", "DUR-034", "DUR-036", "DUR-037", "DUR-038"];
 
 export const upgradeMutants: readonly Mutant[] = [
   {
@@ -72,6 +72,7 @@ export const upgradeMutants: readonly Mutant[] = [
     id: "upgrade-records-version-first",
     title: "records the new layout version before it has migrated",
     breaks: ["DUR-033"],
+    mayFail: ["DUR-038"],
     says: /killed just after .*version: all \d+ resources are missing/,
     make: twoLayouts("records-version-first"),
   },
@@ -79,6 +80,7 @@ export const upgradeMutants: readonly Mutant[] = [
     id: "upgrade-removes-old-file-first",
     title: "removes its old file before the new one is complete",
     breaks: ["DUR-033"],
+    mayFail: ["DUR-038"],
     says: /killed just after \S+ was removed: all \d+ resources are missing/,
     make: twoLayouts("removes-old-file-first"),
   },
@@ -96,6 +98,28 @@ export const upgradeMutants: readonly Mutant[] = [
     breaks: ["DUR-035"],
     says: /was open during the upgrade: 1 of 5 resources are missing/,
     make: copiesSharedStore,
+  },
+  {
+    id: "upgrade-migrates-one-large-page",
+    title: "migrates only the first 10,000 entries",
+    breaks: ["DUR-031"],
+    says: /first open after the upgrade: \d+ of 11\d{3} resources are missing/,
+    make: twoLayouts("migrates-one-large-page"),
+  },
+  {
+    id: "upgrade-resumes-old-copy",
+    title:
+      "keeps the copy of an interrupted migration, although the previous release has written since",
+    breaks: ["DUR-033"],
+    says: /the previous version then wrote, and the store was upgraded again/,
+    make: twoLayouts("resumes-old-copy"),
+  },
+  {
+    id: "upgrade-ignores-failed-copy",
+    title: "removes its old file although a full disk has refused the new one",
+    breaks: ["DUR-038"],
+    says: /as on a full disk, and then with room: all \d+ resources are missing/,
+    make: twoLayouts("ignores-failed-copy"),
   },
   {
     id: "upgrade-changes-lock",

@@ -22,6 +22,7 @@ export type LogBug =
   | LockBug
   | `rewrites-in-place-on-${Occasion}`
   | "reads-before-lock"
+  | "unlocks-before-save"
   | "starts-over-without-index"
   | "skips-save-without-marker"
   | "empties-after-failed-restore"
@@ -145,6 +146,7 @@ async function openLocked(
     async close() {
       clearTimeout(idleTimer);
       try {
+        if (bug === "unlocks-before-save") await unlock();
         compact("close");
         fs.rmSync(openMark, { force: true });
       } finally {

@@ -17,6 +17,7 @@ export type LockBug =
   | "takes-over-old-file"
   | "locks-in-two-steps"
   | "removes-stale-lock"
+  | "removes-lock-file"
   | "throws-raw-lock-error"
   | "recovers-before-lock";
 
@@ -32,6 +33,7 @@ const expiryMs = 600_000;
 export async function lockLog(path: string, bug: string): Promise<() => Promise<void>> {
   if (bug === "locks-in-two-steps") return lockInTwoSteps(`${path}.pid`);
   if (bug === "removes-stale-lock") return lockUnlessStale(`${path}.pid`);
+  if (bug === "removes-lock-file") return await lockRemovedFile(`${path}.lock`);
   const holder = held.get(path);
   if (holder !== undefined) {
     // As with a POSIX lock, when the refused open closes its descriptor.
@@ -57,5 +59,16 @@ export async function lockLog(path: string, bug: string): Promise<() => Promise<
   return async () => {
     await new Promise((resolve) => server.close(resolve));
     held.delete(path);
+  };
+}
+
+/** Like `flock`, it locks a file and not a path. The first line stands for the inode. */
+async function lockRemovedFile(path: string): Promise<() => Promise<void>> {
+  fs.appendFileSync(path, `${crypto.randomUUID()}\n`);
+  const [identity] = fs.readFileSync(path, "utf8").split("\n");
+  const unlock = await lockLog(`${path} ${identity}`, "none");
+  return async () => {
+    fs.rmSync(path, { force: true });
+    await unlock();
   };
 }

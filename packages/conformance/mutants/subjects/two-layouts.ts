@@ -14,6 +14,7 @@ import {
   type ResourceRef,
   type Revision,
   type StoreBackend,
+  type StoredEntry,
 } from "@engenho/sdk";
 import type { Reached } from "../mutant.ts";
 import { lockLog } from "./log-lock.ts";
@@ -31,6 +32,9 @@ export type UpgradeBug =
   | "records-version-first"
   | "removes-old-file-first"
   | "hides-version"
+  | "migrates-one-large-page"
+  | "resumes-old-copy"
+  | "ignores-failed-copy"
   | "changes-lock"
   | "migrates-before-lock"
   | "reads-before-lock";
@@ -118,17 +122,27 @@ async function openSecond(directory: string, bug: UpgradeBug): Promise<StoreBack
   return await openTables(files, lock, "second", upgrade);
 }
 
+const pageSizes: Partial<Record<UpgradeBug, number>> = {
+  "migrates-one-page": 250,
+  "migrates-one-large-page": 10_000,
+};
+
 function migrate(files: Files, bug: UpgradeBug, old: Tables, versionFile: string): void {
   if (bug === "forgets-migration") return;
   if (bug === "records-version-first") files.write(versionFile, 2);
   if (bug === "removes-old-file-first" || bug === "refuses-after-removing") files.remove("first");
   if (bug === "refuses-after-removing") throw new BackendError("unsupported", "run the migration");
-  const rows = old.rows.slice(0, bug === "migrates-one-page" ? 250 : undefined);
+  const rows = old.rows.slice(0, pageSizes[bug]);
   const highest = Math.max(0, ...rows.map(({ revision }) => Number(revision)));
-  files.write("second", {
+  const tables = {
     counter: bug === "recounts-revisions" ? highest : old.counter,
     rows: rows.map((row) => migrateRow(row, bug)),
-  });
+  };
+  try {
+    if (bug !== "resumes-old-copy" || !files.has("second")) files.write("second", tables);
+  } catch (error) {
+    if (bug !== "ignores-failed-copy") throw error;
+  }
   files.write(versionFile, 2);
   if (bug !== "migrates-again" && bug !== "hides-version") files.remove("first");
 }
@@ -182,9 +196,13 @@ async function backendOf(
         }),
       }),
       mintRevision: () => String(++tables.counter) as Revision,
-      async put({ ref, revision, envelope }) {
-        const base64 = Buffer.from(envelope).toString("base64");
-        rows.set(referenceKey(ref), { ref, revision, base64 });
+      async put(entry) {
+        rows.set(referenceKey(entry.ref), rowOf(entry));
+        await commit();
+      },
+      async replaceAll(entries) {
+        rows.clear();
+        for (const entry of entries) rows.set(referenceKey(entry.ref), rowOf(entry));
         await commit();
       },
       async remove(ref) {
@@ -198,4 +216,8 @@ async function backendOf(
       capabilities: { durability: "process", sharing: "exclusive", maxBodyBytes: 100_000 },
     },
   );
+}
+
+function rowOf({ ref, revision, envelope }: StoredEntry): Row {
+  return { ref, revision, base64: Buffer.from(envelope).toString("base64") };
 }

@@ -5,7 +5,7 @@ import type { Store } from "../stores/context.ts";
 import { SkipSignal } from "../stores/skip-signal.ts";
 import { missingHook } from "../subject/missing-hook.ts";
 import { pluginAccessOf } from "../subject/plugin-access.ts";
-import type { Subject } from "../subject/subject.ts";
+import type { StoreContext, Subject } from "../subject/subject.ts";
 
 /** Every way in which `engenho` opens a store. A test of that command keeps the list complete. */
 const ways = {
@@ -27,16 +27,19 @@ export async function reopenAs(
   store: Store,
   command: Command,
 ): Promise<StoreBackend> {
+  if (subject.reopen === undefined) throw new SkipSignal(missingHook("reopen", subject));
+  return await store.reopenWith(() => openAs(subject, store.hookContext(), command));
+}
+
+export async function openAs(
+  subject: Subject,
+  context: StoreContext,
+  command: Command,
+): Promise<StoreBackend> {
   const plugin = pluginAccessOf(subject);
-  if (plugin === undefined) {
-    const reopen = subject.reopen?.bind(subject);
-    if (reopen === undefined) throw new SkipSignal(missingHook("reopen", subject));
-    return await store.reopenWith(() => reopen(store.hookContext()));
-  }
-  const { location } = await plugin.scratchOf(store.hookContext());
-  return await store.reopenWith(() =>
-    location.open({ ...ways[command], defaultNamespace: "default", onProgress() {} }),
-  );
+  if (plugin === undefined) return await (subject.reopen ?? subject.open).call(subject, context);
+  const { location } = await plugin.scratchOf(context);
+  return await location.open({ ...ways[command], defaultNamespace: "default", onProgress() {} });
 }
 
 /** The subject of a sentence, with its closing comma. */

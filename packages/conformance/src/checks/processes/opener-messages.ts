@@ -1,10 +1,13 @@
 /** What the suite and a second process on a store say to each other. */
 
 import type { TcpEndpoint } from "@engenho/sdk";
+import type { Command } from "../ways-to-open.ts";
 
 export interface OpenStep {
   readonly do: "open";
   readonly directory: string;
+  /** Opens the store as this command does. Default: with the subject's `reopen`. */
+  readonly command?: Command;
   /** Replaces the server's address, as with a relay. */
   readonly endpoint?: TcpEndpoint | undefined;
   /** Moves the process's date forward during the open, so that a lock looks old to it. */
@@ -12,10 +15,10 @@ export interface OpenStep {
   readonly pause?: Pause;
 }
 
-/** Stops the whole process in the middle of its open. */
+/** Stops the whole process in the middle of a step. */
 export interface Pause {
-  /** The number of file calls that the open makes first. */
-  readonly afterCalls: number;
+  /** The number of a file call. An open stops after it, and a close before it. */
+  readonly atCall: number;
   /** The process goes on when this file exists. */
   readonly untilFile: string;
 }
@@ -23,7 +26,7 @@ export interface Pause {
 export type OpenerStep =
   | OpenStep
   | { readonly do: "apply" | "get"; readonly name: string }
-  | { readonly do: "close" };
+  | { readonly do: "close"; readonly pause?: Pause };
 
 export interface StepFailure {
   readonly isLocked: boolean;
@@ -31,5 +34,5 @@ export interface StepFailure {
 }
 
 export type OpenerReply =
-  | { readonly type: "paused"; readonly lastCall: string }
+  | { readonly type: "paused"; readonly call: string }
   | { readonly type: "settled"; readonly failure?: StepFailure };

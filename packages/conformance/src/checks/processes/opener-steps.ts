@@ -1,11 +1,13 @@
 /** What a second process does with a store. */
 
 import { existsSync } from "node:fs";
+import { basename } from "node:path";
 import { BackendError, type StoreBackend } from "@engenho/sdk";
 import { type ChildStore, serveParent } from "../../stores/children/serve-parent.ts";
-import { afterFileCall } from "../../stores/files/file-calls.ts";
+import { afterFileCall, type FileCall, onFileCall } from "../../stores/files/file-calls.ts";
 import { errorLine } from "../../subject/error-line.ts";
 import { Fixtures } from "../fixtures/fixtures.ts";
+import { openAs } from "../ways-to-open.ts";
 import type { OpenerReply, OpenerStep, OpenStep, Pause } from "./opener-messages.ts";
 
 /** The parent's open may block its process until this one has released a lock. */
@@ -26,7 +28,7 @@ export function serveSteps(): void {
 }
 
 async function run(step: OpenerStep, store: ChildStore<OpenerReply>): Promise<void> {
-  if (step.do === "close") return await backend.close();
+  if (step.do === "close") return await close(step.pause, store);
   if (step.do === "open") {
     backend = await open(step, store);
     return;
@@ -38,33 +40,45 @@ async function run(step: OpenerStep, store: ChildStore<OpenerReply>): Promise<vo
 }
 
 async function open(
-  { directory, endpoint, clockAheadMs, pause }: OpenStep,
+  { directory, command, endpoint, clockAheadMs, pause }: OpenStep,
   { subject, context, reply }: ChildStore<OpenerReply>,
 ): Promise<StoreBackend> {
   const given = { ...context, directory, ...(endpoint && { endpoint }) };
-  const reopen = (): Promise<StoreBackend> => subject.reopen?.(given) as Promise<StoreBackend>;
-  if (pause !== undefined) return await withPause(pause, reply, reopen);
-  return await (clockAheadMs === undefined ? reopen() : withDateAhead(clockAheadMs, reopen));
-}
-
-async function withPause<T>(
-  { afterCalls, untilFile }: Pause,
-  reply: (reply: OpenerReply) => void,
-  action: () => Promise<T>,
-): Promise<T> {
-  let calls = 0;
-  afterFileCall((lastCall) => {
-    if (++calls !== afterCalls) return;
-    reply({ type: "paused", lastCall });
-    const sleeper = new Int32Array(new SharedArrayBuffer(4));
-    const end = performance.now() + longestPauseMs;
-    while (!existsSync(untilFile) && performance.now() < end) Atomics.wait(sleeper, 0, 0, 2);
-  });
+  const reopen = (): Promise<StoreBackend> =>
+    command === undefined
+      ? (subject.reopen?.(given) as Promise<StoreBackend>)
+      : openAs(subject, given, command);
+  // After a read, the next step may be one of native code, such as taking a lock.
+  afterFileCall(pause && pausing(pause, reply));
   try {
-    return await action();
+    return await (clockAheadMs === undefined ? reopen() : withDateAhead(clockAheadMs, reopen));
   } finally {
     afterFileCall(undefined);
   }
+}
+
+async function close(pause: Pause | undefined, { reply }: ChildStore<OpenerReply>): Promise<void> {
+  // Before a write, the last step may have been one of native code, such as releasing a lock.
+  onFileCall(pause && pausing(pause, reply));
+  try {
+    await backend.close();
+  } finally {
+    onFileCall(undefined);
+  }
+}
+
+function pausing(
+  { atCall, untilFile }: Pause,
+  reply: (reply: OpenerReply) => void,
+): (call: FileCall) => void {
+  let calls = 0;
+  return ({ name, path }) => {
+    if (++calls !== atCall) return;
+    reply({ type: "paused", call: path === undefined ? name : `${name} of ${basename(path)}` });
+    const sleeper = new Int32Array(new SharedArrayBuffer(4));
+    const end = performance.now() + longestPauseMs;
+    while (!existsSync(untilFile) && performance.now() < end) Atomics.wait(sleeper, 0, 0, 2);
+  };
 }
 
 /** Affects `Date.now()` and `new Date()`. */

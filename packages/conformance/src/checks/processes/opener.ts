@@ -12,8 +12,8 @@ interface StepEnd {
   readonly ending?: string;
 }
 
-/** Gets the name of the last file call, when an open has paused. */
-type PauseListener = (lastCall: string) => void;
+/** Gets the file call at which a step has paused. */
+type PauseListener = (call: string) => void;
 
 export interface Opener {
   /** It never rejects, and has no time limit. */
@@ -40,7 +40,7 @@ export async function startOpener(store: ChildStarter): Promise<Opener> {
   function send(step: OpenerStep, onPause?: PauseListener): Promise<StepEnd> {
     const settled = Promise.withResolvers<StepEnd>();
     onReply = (reply) => {
-      if (reply.type === "paused") onPause?.(reply.lastCall);
+      if (reply.type === "paused") onPause?.(reply.call);
       else settled.resolve({ failure: reply.failure });
     };
     child.send(step);

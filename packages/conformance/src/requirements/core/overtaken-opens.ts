@@ -1,4 +1,4 @@
-/** Part of CORE-017: another open of an exclusive store comes between two steps of an open. */
+/** Part of CORE-017: another open comes between two steps of an open or close. */
 
 import { rejection, violate } from "../../checks/assertions.ts";
 import { applyNamed } from "../../checks/fixtures/apply-manifests.ts";
@@ -11,18 +11,33 @@ import type { Context, Store } from "../../stores/context.ts";
 import { readImage } from "../../stores/files/image.ts";
 import { errorLine } from "../../subject/error-line.ts";
 
+const lockFirst = "take the lock before you read or change anything";
+
+const adviceByStep = [
+  [
+    "file calls of open",
+    { twoWriters: "take the lock in one atomic step, and never remove its file", loss: lockFirst },
+  ],
+  [
+    "file calls of close",
+    { twoWriters: "never remove a lock's file", loss: "release the lock only after the last save" },
+  ],
+] as const;
+
 export async function overtakeOpens(context: Context, child: Opener): Promise<void> {
   const store = await context.openAnother();
   await applyNamed(store.backend, "first");
   let hasFileCalls = false;
-  await atEachPoint(context.size, "file calls", async (overtaking) => {
-    const result = await overtake(store, child, overtaking);
-    if (result === undefined) return undefined;
-    hasFileCalls = true;
-    assertOneWriter(result, "take the lock in one atomic step");
-    await assertKept(store, result, ["first", ...result.written]);
-    return result;
-  });
+  for (const [counted, advice] of adviceByStep) {
+    await atEachPoint(context.size, counted, async (overtaking) => {
+      const result = await overtake(store, child, overtaking);
+      if (result === undefined) return undefined;
+      hasFileCalls = true;
+      assertOneWriter(result, advice.twoWriters);
+      await assertKept(store, result, ["first", ...result.written], advice.loss);
+      return result;
+    });
+  }
   if (hasFileCalls && !isQuick(context.size)) {
     if (reopenCreates(context.subject)) await overtakeCreation(context, child);
     await overtakeRecovery(context, store, child);
@@ -31,13 +46,13 @@ export async function overtakeOpens(context: Context, child: Opener): Promise<vo
 }
 
 async function overtakeCreation(context: Context, child: Opener): Promise<void> {
-  await atEachPoint(context.size, "file calls", async (overtaking) => {
+  await atEachPoint(context.size, "file calls of open", async (overtaking) => {
     const store = await context.prepareRelayed();
     const result = await overtake(store, child, overtaking);
     if (result !== undefined && result.written.length > 0) {
       const ofNewStore = { ...result, situation: `in a new store, ${result.situation}` };
       assertOneWriter(ofNewStore, "take the lock before you create the store");
-      await assertKept(store, ofNewStore, result.written);
+      await assertKept(store, ofNewStore, result.written, lockFirst);
     }
     await store.abandon();
     return result;
@@ -51,7 +66,7 @@ async function overtakeRecovery(context: Context, store: Store, child: Opener): 
   await victim.run({ do: "open", directory }, "while this process had the store closed");
   await victim.kill();
   const image = readImage(store.place());
-  await atEachPoint(context.size, "file calls", async (overtaking) => {
+  await atEachPoint(context.size, "file calls of open", async (overtaking) => {
     await store.replaceFiles(image, "as a kill of the holder left them");
     const result = await overtake(store, child, overtaking);
     if (result !== undefined)
@@ -72,6 +87,7 @@ async function assertKept(
   store: Store,
   { situation }: Overtaken,
   names: readonly string[],
+  advice: string,
 ): Promise<void> {
   const failure = await rejection(store.reopen());
   const loss =
@@ -81,6 +97,6 @@ async function assertKept(
   if (loss !== undefined)
     violate(
       "CORE-017",
-      `an open lost what another process had written: take the lock before you read or change anything (${situation}; afterwards, ${loss})`,
+      `one process lost what another had written: ${advice} (${situation}; afterwards, ${loss})`,
     );
 }

@@ -50,23 +50,23 @@ const names = [
 ];
 
 let listener: Listener | undefined;
-let endListener: ((name: string) => void) | undefined;
+let endListener: ((call: FileCall) => void) | undefined;
 
 /** The listener's own file calls are not reported. */
-export function onFileCall(given: Listener): void {
+export function onFileCall(given: Listener | undefined): void {
   listener = given;
 }
 
 /** Runs after each call, before its caller learns the result. Its own calls are not reported. */
-export function afterFileCall(given: ((name: string) => void) | undefined): void {
+export function afterFileCall(given: ((call: FileCall) => void) | undefined): void {
   endListener = given;
 }
 
-function notifyEnd(name: string): void {
+function notifyEnd(call: FileCall): void {
   const current = endListener;
   endListener = undefined;
   try {
-    current?.(name);
+    current?.(call);
   } finally {
     endListener = current;
   }
@@ -75,8 +75,8 @@ function notifyEnd(name: string): void {
 type Style = "sync" | "callback" | "promise" | "handle";
 
 function reportingEnd(call: Call, name: string, style: Style): Call {
-  const report = (): void => notifyEnd(name);
   return (args) => {
+    const report = (): void => notifyEnd(describe(name, style === "handle" ? [] : args));
     if (style === "promise" || style === "handle")
       return (call(args) as Promise<unknown>).finally(report);
     const callback = args.at(-1);

@@ -1,10 +1,11 @@
-/** DUR-031 to DUR-037: a store that the backend's last release has written. */
+/** DUR-031 to DUR-038: a store that the backend's last release has written. */
 
 import { withOwnStores } from "../../../stores/context.ts";
 import { allOf, hookCondition } from "../../applicability.ts";
 import { durabilityMust, durabilityShould, inSection } from "../../chapters.ts";
 import { declares, hasHook, hasSource } from "../../conditions.ts";
 import type { Requirement } from "../../requirement.ts";
+import { failedUpgradesLoseNothing } from "./failures.ts";
 import { killedUpgradesLoseNothing } from "./kills.ts";
 import { previousReadsOrRefuses, runningPreviousLosesNothing } from "./previous-version.ts";
 import { upgradesKeepResources } from "./resources.ts";
@@ -24,7 +25,7 @@ export const upgradeRequirements: readonly Requirement[] = inSection("upgrades",
   durabilityMust({
     id: "DUR-031",
     title:
-      "Every resource that the previous version stored reads with the same bytes, in each way of opening, and can be replaced and deleted. A version that does not migrate in an open rejects it with `unsupported`, and leaves the store to the previous one.",
+      "After an upgrade, every resource that the previous version stored reads with the same bytes, in each way of opening, and can be replaced and deleted. A version that does not migrate in an open rejects it with `unsupported`, and leaves the store to the previous one.",
     why: "After a forgotten or partial migration the store looks empty, and controllers act on that.",
     fix: "Read the layout version first, and migrate an older store before you load it. Take a store without a version for the oldest one. Copy every page, keep keys and envelopes as they are, and record the new version with the data. With `readOnly`, read the old layout or throw `unsupported`.",
     cost: "slow",
@@ -61,7 +62,7 @@ export const upgradeRequirements: readonly Requirement[] = inSection("upgrades",
     title:
       "After an upgrade, the previous version either reads every resource or refuses the store. The new version then still reads every write that either has acknowledged.",
     why: "Releases get rolled back. An old release that shows an empty or outdated store takes writes that the next upgrade loses.",
-    fix: "Raise the layout version in the migration. If the previous version reads none, leave something that makes its open fail, such as a view of a missing table under the old table's name.",
+    fix: "Raise the layout version in the migration. If the previous version reads none, leave something that makes its open fail, such as a view of a missing table under the old table's name. Start an interrupted migration over, because the previous version may have written since.",
     reliesOn: ["DUR-031"],
     appliesTo: hasPrevious,
     check: withOwnStores(previousReadsOrRefuses),
@@ -79,9 +80,9 @@ export const upgradeRequirements: readonly Requirement[] = inSection("upgrades",
   durabilityMust({
     id: "DUR-036",
     title:
-      "While the previous version holds an `exclusive` store, the new one does not write beside it, and its open loses none of the holder's writes.",
+      "While the previous version holds an `exclusive` store, the new one does not write beside it, and no way of opening upgrades it and loses the holder's writes.",
     why: "A new server often starts before the old one has stopped.",
-    fix: "Take the lock before you migrate. If the lock itself changes, take the previous version's lock too.",
+    fix: "Take the lock before you migrate, also with `readOnly`. If the lock itself changes, take the previous version's lock too.",
     reliesOn: ["CORE-017", "DUR-031"],
     appliesTo: allOf(hasPrevious, hasSource, declares("sharing", "exclusive")),
     check: withOwnStores(heldStoresAreNotUpgraded),
@@ -89,7 +90,7 @@ export const upgradeRequirements: readonly Requirement[] = inSection("upgrades",
   durabilityMust({
     id: "DUR-037",
     title:
-      "If two processes of the new version open a store of the previous one at once, it keeps every resource, and every write that either acknowledges.",
+      "If two processes upgrade a store at once, it keeps every resource, and every write that either acknowledges.",
     why: "Replicas start together. A second migration would put the old data over what the first replica has written since.",
     fix: "Take a lock, or start a transaction that has one, and only then read the layout version and migrate.",
     cost: "slow",
@@ -97,5 +98,17 @@ export const upgradeRequirements: readonly Requirement[] = inSection("upgrades",
     reliesOn: ["CORE-017", "DUR-031"],
     appliesTo: allOf(hasPrevious, hasSource),
     check: withOwnStores(racingUpgradesLoseNothing),
+  }),
+  durabilityMust({
+    id: "DUR-038",
+    title:
+      "If the disk is full or the connection breaks during the first open after an upgrade, a later open has every resource.",
+    why: "A migration needs room for a second copy. One that skips a failed batch and then removes the old copy loses that batch.",
+    fix: "Let every error of the migration fail the open, before you record the new version or remove the old data.",
+    cost: "slow",
+    handles: 3,
+    reliesOn: ["DUR-002", "DUR-031", "DUR-033"],
+    appliesTo: allOf(hasPrevious, hasSource),
+    check: withOwnStores(failedUpgradesLoseNothing),
   }),
 ]);

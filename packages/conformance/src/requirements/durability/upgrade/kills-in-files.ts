@@ -1,16 +1,14 @@
 /** Kills the first open of a store in files, at each change of those files. */
 
-import { enforcing } from "../../../checks/violations.ts";
 import { isQuick } from "../../../stores/check-settings.ts";
 import type { Context } from "../../../stores/context.ts";
 import { bytesIn, type Image, listFiles, readImage } from "../../../stores/files/image.ts";
 import type { KillImage, Lifecycle } from "../../../stores/files/messages.ts";
 import { ExcusedTimeout } from "../../../stores/skip-signal.ts";
 import { withoutMark } from "../files/filled-store.ts";
-import { assertRecovers } from "./after-kill.ts";
+import { assertRecovers, assertSurvivesRollback } from "./after-kill.ts";
 import { changeSome, lossIn } from "./contents.ts";
 import { fillOldStore, type OldStore } from "./old-store.ts";
-import { previousReads } from "./previous-version.ts";
 
 /** The suite keeps many copies of the files in memory. */
 const maxBytes = 64 * 2 ** 20;
@@ -18,7 +16,7 @@ const maxBytes = 64 * 2 ** 20;
 /** Resolves to false if the store's data is not in files that the suite can put back. */
 export async function killAtFileChanges(context: Context): Promise<boolean> {
   const old = await fillOldStore(context, { count: 24 });
-  const { store, contents } = old;
+  const { store } = old;
   await store.backend.close();
   if (bytesIn(listFiles(store.place())) > maxBytes) return false;
   const original = readImage(store.place());
@@ -32,11 +30,9 @@ export async function killAtFileChanges(context: Context): Promise<boolean> {
     await store.replaceFiles(kill.image, "as the kill left them");
     await assertRecovers(context, old, withoutMark(store, describeKill(kill)));
   }
-  // An operator may answer a failed start with a rollback.
   for (const kill of images) {
     await store.replaceFiles(kill.image, "as the kill left them");
-    const when = withoutMark(store, describeKill(kill));
-    await enforcing("DUR-034", () => previousReads(store, contents, when));
+    await assertSurvivesRollback(context, old, withoutMark(store, describeKill(kill)));
   }
   if (error !== undefined) {
     const excuse = "the suite pauses that process, which may be the cause";

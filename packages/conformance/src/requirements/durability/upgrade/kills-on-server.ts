@@ -8,8 +8,8 @@ import type { Context, Store } from "../../../stores/context.ts";
 import type { Fault } from "../../../stores/relay/fault.ts";
 import { type AimingRelay, aiming } from "../../../stores/relay/relay.ts";
 import { ExcusedTimeout } from "../../../stores/skip-signal.ts";
-import { assertRecovers } from "./after-kill.ts";
-import { fillOldStore, type OldStore } from "./old-store.ts";
+import { assertRecovers, assertSurvivesRollback } from "./after-kill.ts";
+import { fillOldStore } from "./old-store.ts";
 
 /** Few, because a migration may make several requests for each. */
 const filling = { count: 3 };
@@ -18,12 +18,16 @@ const heldRequest: Fault = { direction: "request", arrives: "nothing", ending: "
 
 /** Kills the process before one of its requests reaches the server. */
 export async function killAtRequests(context: Context): Promise<void> {
-  const requests = await killAfterRequests(context, Infinity);
+  const requests = await killAfterRequests(context, Infinity, assertRecovers);
   if (requests === 0)
     context.skip("the store names an endpoint, but open() did not connect to the relay");
   const kills = Math.min(requests - 1, killLimit(context));
-  for (let kill = 1; kill <= kills; kill++)
-    await killAfterRequests(context, Math.ceil((kill * (requests - 1)) / kills));
+  const sequels = isQuick(context.size)
+    ? [assertRecovers]
+    : [assertRecovers, assertSurvivesRollback];
+  for (const sequel of sequels)
+    for (let kill = 1; kill <= kills; kill++)
+      await killAfterRequests(context, Math.ceil((kill * (requests - 1)) / kills), sequel);
   if (kills < requests - 1)
     context.noteSize(`killed the upgrade after ${kills} of its ${requests} requests`);
 }
@@ -37,13 +41,17 @@ export async function killAtIntervals(context: Context): Promise<void> {
   context.note(`killed the upgrade at ${kills} moments, which can miss a short step`);
 }
 
-function killLimit({ size, full }: Context): number {
+export function killLimit({ size, full }: Context): number {
   if (isQuick(size)) return 8;
   return full ? 120 : 40;
 }
 
 /** Returns the number of requests that the open has made. */
-async function killAfterRequests(context: Context, count: number): Promise<number> {
+async function killAfterRequests(
+  context: Context,
+  count: number,
+  sequel: typeof assertRecovers,
+): Promise<number> {
   const old = await fillOldStore(context, filling);
   const relay = aiming(old.store.relay) as AimingRelay;
   const opener = await startVictim(old.store);
@@ -53,7 +61,9 @@ async function killAfterRequests(context: Context, count: number): Promise<numbe
   await opener.kill();
   relay.cut();
   await relay.release();
-  await recover(context, old, `after ${Math.min(count, requests)} of its requests`);
+  const moment = `after ${Math.min(count, requests)} of its requests`;
+  await sequel(context, old, `the upgrade was killed ${moment}`);
+  await old.store.discard();
   return requests;
 }
 
@@ -66,13 +76,10 @@ async function killAfterDelay(context: Context, delayMs: number | undefined): Pr
   await (delayMs === undefined ? opening : wait(delayMs));
   const durationMs = performance.now() - start;
   await opener.kill();
-  await recover(context, old, delayMs === undefined ? "right after its open" : "during its open");
-  return durationMs;
-}
-
-async function recover(context: Context, old: OldStore, moment: string): Promise<void> {
+  const moment = delayMs === undefined ? "right after its open" : "during its open";
   await assertRecovers(context, old, `the upgrade was killed ${moment}`);
   await old.store.discard();
+  return durationMs;
 }
 
 /** A process that only opens the store. */

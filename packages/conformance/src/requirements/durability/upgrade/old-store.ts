@@ -1,12 +1,15 @@
 /** Fills a store with the previous version, and opens it with the new one. */
 
-import { BackendError, type StoreBackend } from "@engenho/sdk";
+import { BackendError, encodeSnapshot, type StoreBackend } from "@engenho/sdk";
 import { fail, rejection } from "../../../checks/assertions.ts";
 import { fixturesOf, type Manifest } from "../../../checks/fixtures/fixtures.ts";
+import { restores } from "../../../checks/fixtures/snapshot-capabilities.ts";
+import { snapshotEntry } from "../../../checks/fixtures/snapshot-entry.ts";
 import { mapConcurrently } from "../../../checks/map-concurrently.ts";
 import { enforcing } from "../../../checks/violations.ts";
 import { type Command, reopenAs, withOptions } from "../../../checks/ways-to-open.ts";
 import type { Context, Store } from "../../../stores/context.ts";
+import { listFiles } from "../../../stores/files/image.ts";
 import { isSkip } from "../../../stores/skip-signal.ts";
 import { errorLine } from "../../../subject/error-line.ts";
 import { callsAtOnce, type Contents, isKept, lossInReadable } from "./contents.ts";
@@ -20,18 +23,24 @@ export interface OldStore {
 interface Filling {
   /** The number of ordinary resources. */
   readonly count: number;
+  /** The number of further resources, which a restore brings in if it can. */
+  readonly restored?: number;
   /** Resources that come first, and that the previous version may refuse or lose. */
   readonly unusual?: (previous: StoreBackend) => readonly Manifest[];
 }
 
+/** Enough resources to tell whether each gets a file. */
+const sampleSize = 50;
+
 export async function fillOldStore(
   context: Context,
-  { count, unusual }: Filling,
+  { count, restored = 0, unusual }: Filling,
 ): Promise<OldStore> {
   return await withPrevious(context, async (store) => {
     const fixtures = fixturesOf(store.backend);
     const apply = ({ format, body }: Manifest): Promise<unknown> =>
       store.backend.apply(format, body);
+    const bulk = await restoreMany(context, store, restored);
     const tried = unusual?.(store.backend) ?? [];
     await mapConcurrently(tried, callsAtOnce, (each) => rejection(apply(each)));
     const ordinary = Array.from({ length: count }, (_, value) =>
@@ -51,8 +60,33 @@ export async function fillOldStore(
       context.note(
         `the previous version did not keep ${tried.length - kept.length} unusual resources`,
       );
-    return { store, contents: { stored: [...kept, ...ordinary], deleted: [gone.ref] } };
+    return { store, contents: { stored: [...kept, ...ordinary, ...bulk], deleted: [gone.ref] } };
   });
+}
+
+/** Returns the restored manifests. A write or a file for each of them takes long. */
+async function restoreMany(
+  context: Context,
+  store: Store,
+  count: number,
+): Promise<readonly Manifest[]> {
+  const { backend } = store;
+  const { capabilities, subject, full } = context;
+  const isAffordable =
+    capabilities.restore === "atomic" || (full && subject.endpoint === undefined);
+  if (count === 0 || !restores(capabilities) || !isAffordable) return [];
+  const manifests = Array.from({ length: count }, (_, value) =>
+    fixturesOf(backend).manifest({ name: `restored-${value}`, value }),
+  );
+  const restore = (some: readonly Manifest[]): Promise<unknown> =>
+    backend.restore(encodeSnapshot(some.map(snapshotEntry)));
+  const sample = manifests.slice(0, sampleSize);
+  await restore(sample);
+  if (!full && listFiles(store.place()).size >= sampleSize) return sample;
+  const failure = await rejection(restore(manifests));
+  if (failure === undefined) return manifests;
+  if (!BackendError.is(failure.value, "too_large")) throw failure.value;
+  return sample;
 }
 
 /** Creates a store with the previous version. Its errors skip the check, as it cannot change. */

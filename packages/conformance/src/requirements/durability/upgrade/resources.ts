@@ -14,6 +14,8 @@ import { assertContents, fillOldStore, type OldStore, upgradeRefusal } from "./o
 
 /** More than the 1,000 items that many systems return in a page. */
 const manyResources = 1_100;
+/** With those, more than a result of 10,000 rows. */
+const restoredResources = 10_000;
 const fewResources = 12;
 const largeBodyBytes = 1_200_000;
 
@@ -23,10 +25,13 @@ const changedResources = weirdNames.length + 20;
 export async function upgradesKeepResources(context: Context): Promise<void> {
   const count = isQuick(context.size) ? manyResources / 4 : manyResources;
   if (count < manyResources) context.noteSize(`upgraded a store of only ${count} resources`);
+  const restored = isQuick(context.size) ? 0 : restoredResources;
   for (const command of commandsOf(context.subject)) {
     const old = await fillOldStore(
       context,
-      command === "apply" ? { count, unusual: unusualManifests } : { count: fewResources },
+      command === "apply"
+        ? { count, restored, unusual: unusualManifests }
+        : { count: fewResources },
     );
     await checkFirstOpen(context, old, command);
     await old.store.discard();
