@@ -188,6 +188,7 @@ const namesByFolder: Readonly<Record<string, readonly string[]>> = {
     "hidden-owners",
     "ignored-variables",
     "inspect",
+    "interrupted-apply",
     "kubeadm",
     "large-input",
     "local-users",

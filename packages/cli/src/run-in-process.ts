@@ -1,6 +1,7 @@
 /** Connects the command to the streams and signals of this process, and runs it. */
 
 import { maskSecrets } from "@engenho/sdk/internal";
+import { delaySignals } from "./terminal/delay-signals.ts";
 import { onFirstSignal } from "./terminal/first-signal.ts";
 import { main } from "./main.ts";
 import { untilRoom } from "./terminal/until-room.ts";
@@ -27,7 +28,10 @@ process.on("warning", (warning: NodeJS.ErrnoException) => {
   else if (divertedLog === undefined) for (const listener of nodeListeners) listener(warning);
 });
 
+let handlesSignals = false;
+
 function untilInterrupted(): Promise<void> {
+  handlesSignals = true;
   onFirstSignal(process, () => ended.resolve());
   return ended.promise;
 }
@@ -45,6 +49,8 @@ process.exitCode = await main(process.argv.slice(2), {
   ...(process.stderr.isTTY && process.env["TERM"] !== "dumb" && { status }),
   environment: process.env,
   untilInterrupted,
+  delaySignals: (work) =>
+    handlesSignals ? work(new AbortController().signal) : delaySignals(work, log),
 });
 
 // A connection that a plugin left open must not keep a finished command running. The timer does not

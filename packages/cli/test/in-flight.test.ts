@@ -191,6 +191,6 @@ test("after a failure no step starts, and those in flight are reported", async (
       return () => reported.push(index);
     },
   }));
-  await expect(runInFlight(steps)).rejects.toThrow("broken");
+  await expect(runInFlight(steps, {})).rejects.toThrow("broken");
   expect(reported).toEqual([0, 2, ...Array.from({ length: 28 }, (_, index) => index + 4)]);
 });

@@ -53,8 +53,14 @@ export async function deleteAll(
     footprint: footprintOfObject(client, target.kind, target.query),
     run: () => run(target),
   });
-  await runInFlight(targets.map((target) => stepOf(target, deleteOne)));
-  await runInFlight(deleted.map((target) => stepOf(target, checkOne)));
+  await runInFlight(
+    targets.map((target) => stepOf(target, deleteOne)),
+    terminal,
+  );
+  await runInFlight(
+    deleted.map((target) => stepOf(target, checkOne)),
+    terminal,
+  );
   for (const target of terminating) {
     await withProgress(terminal, `waiting for ${label(target)} to finish terminating`, async () => {
       while (await isTerminating(target)) await sleep(pollIntervalMs);

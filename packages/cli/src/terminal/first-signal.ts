@@ -2,7 +2,7 @@
 
 import type { EventEmitter } from "node:events";
 
-const signals = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
+export const stopSignals = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
 
 /**
  * Under `npm run` and `npx`, one Ctrl-C arrives twice: from the terminal and forwarded by npm.
@@ -16,11 +16,11 @@ const repeatMs = 1_000;
  */
 export function onFirstSignal(process: EventEmitter, end: () => void): void {
   const stopListening = (): void => {
-    for (const signal of signals) process.off(signal, onSignal);
+    for (const signal of stopSignals) process.off(signal, onSignal);
   };
   const onSignal = (): void => {
     end();
     setTimeout(stopListening, repeatMs).unref();
   };
-  for (const signal of signals) process.on(signal, onSignal);
+  for (const signal of stopSignals) process.on(signal, onSignal);
 }
