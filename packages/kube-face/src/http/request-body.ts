@@ -12,7 +12,7 @@ type Parser = (bytes: Uint8Array) => Json;
 
 export const jsonPatchType = "application/json-patch+json";
 export const mergePatchType = "application/merge-patch+json";
-const strategicPatchType = "application/strategic-merge-patch+json";
+export const strategicPatchType = "application/strategic-merge-patch+json";
 export const applyPatchType = "application/apply-patch+yaml";
 
 const objectParsers = new Map<string, Parser>([

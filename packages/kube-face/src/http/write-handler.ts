@@ -33,6 +33,7 @@ import {
   jsonPatchType,
   mergePatchType,
   readBody,
+  strategicPatchType,
   unsupportedMediaType,
 } from "./request-body.ts";
 import { spansNamespaces, type Target } from "./target.ts";
@@ -182,8 +183,13 @@ function uncheckedChange(
       ? (shown = {}) => asObject(patched(kind, contentType(request), shown, body))
       : () => asObject(body);
   if (subresource !== "scale") return change;
-  return (shown = {}) =>
-    withScale(kind, shown, checkedScale(target, request, change(scaleOf(kind, shown)), warnings));
+  // A strategic merge patch cannot change the type, and clients send whole workloads as one.
+  const keepsType = contentType(request) === strategicPatchType;
+  return (shown = {}) => {
+    const before = scaleOf(kind, shown);
+    const scale = { ...change(before), ...(keepsType && pick(before, "apiVersion", "kind")) };
+    return withScale(kind, shown, checkedScale(target, request, scale, warnings));
+  };
 }
 
 /** @throws ApiError */
@@ -196,7 +202,10 @@ function checkedScale(
   const kind = bodyKindOf(parent, "scale");
   const prepared = prepareBody(kind, scale, request.query.get("fieldValidation"), verbOf(request));
   for (const warning of prepared.warnings) warnings.add(warning);
-  checkIdentity({ kind, namespace, name }, prepared.object);
+  checkIdentity(
+    { kind: { ...kind, plural: `${parent.plural}/scale` }, namespace, name },
+    prepared.object,
+  );
   const problems = checkNotNegative(prepared.object["spec"], "spec", ["replicas"]);
   if (problems.length > 0) throw invalid(kind, name, problems);
   return prepared.object;
@@ -228,9 +237,11 @@ function checkedChange(
     throw badRequest("metadata.managedFields must be nil");
   }
   const sent = withMetadata(asObject(body), { managedFields: undefined });
+  // client-go's ApplyScale need not name its Scale.
+  const named = withMetadata(sent, { name: at(sent, "metadata", "name") ?? target.name });
   const manifest =
     subresource === "scale"
-      ? scaleAsConfiguration(kind, checkedScale(target, request, sent, warnings))
+      ? scaleAsConfiguration(kind, checkedScale(target, request, named, warnings))
       : sent;
   const writer = { kind, manager, subresource };
   return (shown) => {

@@ -1,7 +1,7 @@
 /** Values that Go's decoder refuses. One stored object with such a value breaks every list. */
 
 import { expect, test } from "vitest";
-import { at } from "../../src/values/read.ts";
+import { at, objectAt } from "../../src/values/read.ts";
 import { definition, definitions, strategicPatch } from "../support.ts";
 import { type Client, deployment, deployments, uniqueName } from "./client.ts";
 
@@ -69,6 +69,27 @@ export function decodingTests(client: Client): void {
     const path = `${deployments}/${name}/scale`;
     expect((await client.patch(path, patch)).status).toBe(status);
     expect((await client.ok("GET", path))["spec"]).toEqual({ replicas: 3 });
+  });
+
+  test("a Scale is applied without a name, and patched with a whole Deployment", async () => {
+    const name = uniqueName("scale");
+    const whole = await client.ok("POST", deployments, deployment(name, { replicas: 3 }));
+    const path = `${deployments}/${name}/scale`;
+    const patch = { ...whole, spec: { ...objectAt(whole, "spec"), replicas: 5 } };
+    expect((await client.ok("PATCH", path, patch, strategicPatch))["spec"]).toEqual({
+      replicas: 5,
+    });
+    const scale = { apiVersion: "autoscaling/v1", kind: "Scale", spec: { replicas: 4 } };
+    expect((await client.apply(path, "a&force=true", scale)).body["spec"]).toEqual({ replicas: 4 });
+  });
+
+  test("line breaks in base64 are no part of the value", async () => {
+    const name = uniqueName("wrapped");
+    const secrets = "/api/v1/namespaces/default/secrets";
+    const secret = { metadata: { name }, immutable: true, data: { a: "YWJj\nZGVm\n" } };
+    expect((await client.ok("POST", secrets, secret))["data"]).toEqual({ a: "YWJjZGVm" });
+    for (const a of ["YWJjZGVm", secret.data.a])
+      expect((await client.patch(`${secrets}/${name}`, { data: { a } })).status).toBe(200);
   });
 
   test("a malformed Scale is refused, and one with an empty spec means 0", async () => {
