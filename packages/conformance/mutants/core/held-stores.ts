@@ -88,7 +88,7 @@ export const heldStoreMutants: readonly Mutant[] = [
     id: "refused-open-recovers",
     title: "discards its log in an open that another process's lock then refuses",
     breaks: ["CORE-017"],
-    says: /^an open beside the process that held the store has changed it/,
+    says: /^one process lost what another had written: take the lock before you read or change/,
     make: logFile("recovers-before-lock"),
   },
 ];

@@ -42,7 +42,7 @@ export const errorReplyMutants: readonly Mutant[] = [
     make: remote(
       (inner, { api, prefix }, reached) => ({
         async commit(transaction) {
-          const [row] = transaction.puts;
+          const [row, ...rest] = transaction.puts;
           if (row === undefined || row.envelope.length <= partBytes)
             return await inner.commit(transaction);
           // This request stands for the upload of the second part.
@@ -50,7 +50,7 @@ export const errorReplyMutants: readonly Mutant[] = [
             () => row.envelope,
             onErrorReply(reached, () => row.envelope.subarray(0, partBytes)),
           );
-          return await inner.commit({ ...transaction, puts: [{ ...row, envelope }] });
+          return await inner.commit({ ...transaction, puts: [{ ...row, envelope }, ...rest] });
         },
       }),
       { ...overHttp, maxBodyBytes: 12_000_000 },
