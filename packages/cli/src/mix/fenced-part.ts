@@ -92,7 +92,7 @@ export class FencedPart {
     const part = this.#part;
     if (!this.#canWriteNow) return this.#writeAfter(this.#fence.admit(part, true), call, options);
     const result = this.#checked(call(), part.changes, "unknown", unacknowledged);
-    const needsRead = this.#fence.covers(part) && part.slot.matchesCache === undefined;
+    const needsRead = this.#fence.covers(part) && part.matchesCache === undefined;
     return needsRead ? this.#beforeClose(result) : result;
   }
 
@@ -132,7 +132,7 @@ export class FencedPart {
       return isUnchanged ? answer : onChange();
     };
     return answer.then(
-      (value) => (part.changes === changes && part.slot.matchesCache === true ? value : confirm()),
+      (value) => (part.changes === changes && part.matchesCache === true ? value : confirm()),
       // These two errors are answers about the resource, which may have moved.
       (error: unknown) =>
         BackendError.is(error, "not_found") || BackendError.is(error, "conflict")
@@ -177,7 +177,7 @@ export class FencedPart {
     try {
       // A bookmark after a reset also says that the resources which were not replayed are gone.
       const showsAbsence = type === "deleted" || type === "bookmark";
-      if (showsAbsence && part.slot.matchesCache === undefined) await part.read();
+      if (showsAbsence && part.matchesCache === undefined) await part.read();
       if (!this.#fence.admits(part, false))
         await unlessAborted(this.#fence.admit(part, false), reopened);
       return true;

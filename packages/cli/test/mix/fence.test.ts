@@ -103,6 +103,7 @@ test.each(["vol:one", "vol:plain"])(
     const watching = (async () => {
       for await (const { type } of watch) events.push(type);
     })();
+    await expect.poll(() => events).toContain("bookmark");
     await run(["serve", file(routing(["Secret"], "vol:two", main))]);
     await expect(reader.get(entryOf(login, 0).ref, "json")).rejects.toMatchObject({
       code: "unavailable",
