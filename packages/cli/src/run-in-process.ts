@@ -1,7 +1,7 @@
 /** Connects the command to the streams and signals of this process, and runs it. */
 
 import { maskSecrets } from "@engenho/sdk/internal";
-import { delaySignals } from "./terminal/delay-signals.ts";
+import { SignalDelay } from "./terminal/delay-signals.ts";
 import { onFirstSignal } from "./terminal/first-signal.ts";
 import { main } from "./main.ts";
 import { untilRoom } from "./terminal/until-room.ts";
@@ -28,11 +28,11 @@ process.on("warning", (warning: NodeJS.ErrnoException) => {
   else if (divertedLog === undefined) for (const listener of nodeListeners) listener(warning);
 });
 
-let handlesSignals = false;
+const signalDelay = new SignalDelay(log);
 
 function untilInterrupted(): Promise<void> {
-  handlesSignals = true;
   onFirstSignal(process, () => ended.resolve());
+  signalDelay.end();
   return ended.promise;
 }
 
@@ -49,8 +49,7 @@ process.exitCode = await main(process.argv.slice(2), {
   ...(process.stderr.isTTY && process.env["TERM"] !== "dumb" && { status }),
   environment: process.env,
   untilInterrupted,
-  delaySignals: (work) =>
-    handlesSignals ? work(new AbortController().signal) : delaySignals(work, log),
+  delaySignals: (work) => signalDelay.run(work),
 });
 
 // A connection that a plugin left open must not keep a finished command running. The timer does not

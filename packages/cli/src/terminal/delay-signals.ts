@@ -1,37 +1,56 @@
 /** Lets requests that are in flight be reported before a signal terminates the process. */
 
-import { setImmediate as nextTurn, setTimeout as sleep } from "node:timers/promises";
+import { setTimeout as sleep } from "node:timers/promises";
 import { stopSignals } from "./first-signal.ts";
 
 /** A store that hangs must not keep the user waiting. */
 const longestDelayMs = 3_000;
 
-export async function delaySignals(
-  work: (interruption: AbortSignal) => Promise<void>,
-  log: (line: string) => void,
-): Promise<void> {
-  const interruption = new AbortController();
-  const received = Promise.withResolvers<NodeJS.Signals>();
-  const onSignal = (signal: NodeJS.Signals): void => {
-    interruption.abort();
-    received.resolve(signal);
+const unanswered =
+  "engenho: interrupted before the store had answered, so more may have changed than is shown";
+
+/**
+ * It keeps listening between two pieces of work, because Node drops a signal that has arrived when
+ * its last listener is removed.
+ */
+export class SignalDelay {
+  readonly #log: (line: string) => void;
+  readonly #interruption = new AbortController();
+  #state: "unused" | "listening" | "ended" = "unused";
+  #work: Promise<unknown> = Promise.resolve();
+
+  constructor(log: (line: string) => void) {
+    this.#log = log;
+  }
+
+  async run(work: (interruption: AbortSignal) => Promise<void>): Promise<void> {
+    if (this.#state === "unused") {
+      this.#state = "listening";
+      for (const signal of stopSignals) process.on(signal, this.#onSignal);
+    }
+    const working = work(this.#interruption.signal);
+    this.#work = Promise.allSettled([working]);
+    await this.#work;
+    // The command must not go on while the signal is sent again.
+    if (this.#interruption.signal.aborted) await sleep(2 ** 31 - 1);
+    await working;
+  }
+
+  /** Leaves signals to other listeners, or to their default. */
+  end(): void {
+    this.#state = "ended";
+    for (const signal of stopSignals) process.off(signal, this.#onSignal);
+  }
+
+  readonly #onSignal = (signal: NodeJS.Signals): void => {
+    if (!this.#interruption.signal.aborted) void this.#terminate(signal);
   };
-  for (const signal of stopSignals) process.on(signal, onSignal);
-  const working = work(interruption.signal);
-  const ended = Promise.allSettled([working]);
-  await Promise.race([ended, received.promise]);
-  // A signal that has arrived, but has not reached its listener yet, would be lost.
-  await nextTurn();
-  if (
-    interruption.signal.aborted &&
-    (await Promise.race([ended, sleep(longestDelayMs)])) === undefined
-  )
-    log(
-      "engenho: interrupted before the store had answered, so more may have changed than is shown",
-    );
-  for (const signal of stopSignals) process.off(signal, onSignal);
-  if (!interruption.signal.aborted) return await working;
-  process.kill(process.pid, await received.promise);
-  // The command must not go on until the signal arrives.
-  await sleep(2 ** 31 - 1);
+
+  async #terminate(signal: NodeJS.Signals): Promise<void> {
+    this.#interruption.abort();
+    const hasEnded = this.#work.then(() => true);
+    if (!(await Promise.race([hasEnded, sleep(longestDelayMs, false)]))) this.#log(unanswered);
+    this.end();
+    process.kill(process.pid, signal);
+  }
 }
