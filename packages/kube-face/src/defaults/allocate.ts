@@ -28,17 +28,11 @@ export function allocate(service: JsonObject, stored: JsonObject): JsonObject {
       ? { nodePort: derivedNodePort(`${key}/${plainText(port["port"])}`), ...port }
       : port,
   );
-  // Its endpoints are the user's own, so a cluster does not limit their family.
-  const allowsBoth =
-    clusterIP === "None" &&
-    spec["selector"] === undefined &&
-    spec["ipFamilies"] === undefined &&
-    spec["ipFamilyPolicy"] !== "SingleStack";
   const addresses = {
     clusterIP,
     clusterIPs: [clusterIP],
-    ipFamilies: allowsBoth ? ["IPv4", "IPv6"] : ["IPv4"],
-    ipFamilyPolicy: allowsBoth ? "RequireDualStack" : "SingleStack",
+    ipFamilies: ["IPv4"],
+    ipFamilyPolicy: "SingleStack",
   };
   return {
     ...service,

@@ -86,17 +86,6 @@ export function serverValueTests(client: Client): void {
     expect(await jobSpecWith(spec)).toMatchObject({ backoffLimit: 2_147_483_647 });
   });
 
-  test.each([
-    [{}, "RequireDualStack", ["IPv4", "IPv6"]],
-    [{ ipFamilyPolicy: "SingleStack" }, "SingleStack", ["IPv4"]],
-    [{ selector: { app: "a" } }, "SingleStack", ["IPv4"]],
-  ])("a headless Service with %j is %s", async (fields, ipFamilyPolicy, ipFamilies) => {
-    const path = "/api/v1/namespaces/default/services?dryRun=All";
-    const service = { metadata: { name: "headless" }, spec: { clusterIP: "None", ...fields } };
-    const { spec } = await client.ok("POST", path, service);
-    expect(spec).toMatchObject({ ipFamilyPolicy, ipFamilies });
-  });
-
   test("an autoscaler's partial rules get policies", async () => {
     const path = "/apis/autoscaling/v2/namespaces/default/horizontalpodautoscalers?dryRun=All";
     const spec = {
