@@ -148,9 +148,10 @@ async function openWith(create: Create, context: StoreContext): Promise<StoreBac
 function forgetStores(): void {
   const over = new Set([...places].filter(([, place]) => !existsSync(place)).map(([id]) => id));
   if (over.size === 0) return;
+  // A child process of the suite may be removing the same files.
   for (const parent of [stores, join(root, "etc/systemd/system")])
     for (const name of readdirSync(parent))
-      if (over.has(name.slice(0, 10))) rmSync(join(parent, name), { recursive: true });
+      if (over.has(name.slice(0, 10))) rmSync(join(parent, name), { recursive: true, force: true });
   for (const id of over) places.delete(id);
 }
 
