@@ -19,7 +19,8 @@ export async function sweep(directory: string): Promise<void> {
   // Repeat, because a process can start another one just before it is killed.
   for (let left = await marked(directory); left.length > 0; left = await marked(directory)) {
     for (const pid of left) kill(pid);
-    await sleep(5);
+    // A dying process loses its environment before it releases its locks and ports.
+    for (const pid of left) while (!(await hasExited(pid))) await sleep(5);
   }
   // Processes that a systemd started do not inherit the variable, so they are found by control
   // group.
@@ -43,6 +44,12 @@ async function marked(directory: string): Promise<readonly number[]> {
     }),
   );
   return pids.filter((_, index) => carry[index]);
+}
+
+/** The first thread can be a zombie while the others still hold the process's files. */
+async function hasExited(pid: number): Promise<boolean> {
+  const status = await readFile(`/proc/${pid}/status`, "latin1").catch(() => undefined);
+  return status === undefined || (/^State:\tZ/m.test(status) && /^Threads:\t1$/m.test(status));
 }
 
 function kill(pid: number): void {
