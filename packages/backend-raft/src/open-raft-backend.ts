@@ -39,14 +39,15 @@ export function createRaftBackend(options: RaftBackendOptions): Promise<StoreBac
  *   if `logDir` belongs to another node or was initialised with other peers, or a peer uses
  *   another scheme; `corrupt` if its Raft log is missing; `permission_denied`; `invalid_reference`
  *   for an invalid prefix.
- * @throws TypeError for invalid options, and for `http` on a non-loopback address without
- *   `insecure`.
+ * @throws TypeError for invalid options, and without `tls`, unless `allowLocalUsers` or `insecure`
+ *   allows that.
  *
  * @example
  * const store = await createRaftBackend({
  *   nodeId: 1,
- *   peers: { 1: "http://127.0.0.1:2380" },
+ *   peers: { 1: "https://127.0.0.1:2380" },
  *   logDir: "/var/lib/shop",
+ *   tls: { ca, cert, key },
  * });
  */
 export function createRaftBackend(options: RaftMemberOptions): Promise<RaftMemberBackend>;

@@ -85,12 +85,18 @@ export interface RaftMemberOptions extends RaftStoreOptions {
   /**
    * This node's certificate and key, and the authority that signs all nodes' certificates, in PEM.
    * The certificate must be valid for this host and for both server and client authentication.
-   * Required for `https`. The files are written to `logDir` for etcd to read.
+   * It is required unless you set `allowLocalUsers` or `insecure`, and needs `https` URLs. The
+   * files are written to `logDir` for etcd to read.
    */
   readonly tls?: Required<Omit<NonNullable<RaftStoreOptions["tls"]>, "skipVerify">>;
   /**
-   * Allows `http` on a non-loopback address, where anyone who reaches the port can modify the
-   * store. Default: false.
+   * Allows `http` on loopback, where every user of this machine can read and modify the store. It
+   * has no effect with `tls`. Default: false.
+   */
+  readonly allowLocalUsers?: boolean;
+  /**
+   * Allows `http` on any address, where anyone who reaches the port can read and modify the store.
+   * Default: false.
    */
   readonly insecure?: boolean;
   /** The key prefix of the store, as in `RaftBackendOptions`. Default: `engenho`. */

@@ -55,6 +55,7 @@ async function planStore({ directory }: StoreContext, path: string): Promise<Raf
     clientUrl,
     logDir: join(directory, "member"),
     etcd: path,
+    allowLocalUsers: true,
     // No test here simulates a power loss, so skip fsync.
     flags: ["--heartbeat-interval=20", "--election-timeout=200", "--unsafe-no-fsync"],
   };

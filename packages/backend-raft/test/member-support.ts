@@ -33,6 +33,7 @@ export async function planNodes(count: number, scheme = "http"): Promise<NodePla
     clientUrl: url(count + nodeId - 1),
     logDir: join(directory, `node-${nodeId}`),
     etcd: path,
+    allowLocalUsers: scheme === "http",
     flags: ["--heartbeat-interval=20", "--election-timeout=200"],
   }));
 }

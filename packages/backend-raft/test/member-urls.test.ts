@@ -37,7 +37,10 @@ test.for([
     await writeMember(logDir, record);
     mkdirSync(join(dataDirectory(logDir), "member/wal"), { recursive: true });
     const plan = (insecure: boolean) =>
-      planMember(logDir, checkMemberOptions({ nodeId: 1, logDir, insecure }));
+      planMember(
+        logDir,
+        checkMemberOptions({ nodeId: 1, logDir, insecure, allowLocalUsers: !insecure }),
+      );
     await expect(plan(false)).rejects.toThrow(TypeError);
     expect(await plan(true)).toEqual(record);
   },

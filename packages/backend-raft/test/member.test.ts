@@ -409,7 +409,7 @@ describe.skipIf(server === undefined)("a node", () => {
 });
 
 describe("before anything starts", () => {
-  const loopback = { nodeId: 1, peers: { 1: "http://127.0.0.1:2380" } };
+  const loopback = { nodeId: 1, peers: { 1: "http://127.0.0.1:2380" }, allowLocalUsers: true };
   /** Options with a directory that does not exist. */
   const optionsOf = (options: object): RaftMemberOptions => ({
     ...loopback,
@@ -426,6 +426,11 @@ describe("before anything starts", () => {
     [{ clientUrl: "http://0.0.0.0:2379" }, "insecure: true"],
     [{ peers: { 1: "http://127.0.0.1.example:2380" } }, "insecure: true"],
     [{ peers: { 1: "http://node1.example:2380" }, insecure: "false" }, "insecure: true"],
+    [{ allowLocalUsers: undefined }, "every user of this machine"],
+    [{ allowLocalUsers: "false" }, "every user of this machine"],
+    // A restart has its URLs in the directory, and a login does not guard the peer port.
+    [{ allowLocalUsers: false, peers: undefined }, "every user of this machine"],
+    [{ allowLocalUsers: false, auth: { username: "a", password: "b" } }, "every user"],
     [{ peers: { 1: "https://10.0.0.1:2380" } }, "requires the `tls` option"],
     [{ tls: {} }, "must use https"],
     [{ peers: { 1: "https://[::1]:2" }, tls: { ca: "", cert: "", key: "" } }, "in PEM"],

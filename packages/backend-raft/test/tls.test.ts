@@ -1,7 +1,7 @@
 /** TLS between members, and between them and clients: real certificates, good and bad. */
 
-import { spawnSync } from "node:child_process";
-import { statSync } from "node:fs";
+import { execSync, spawnSync } from "node:child_process";
+import { readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { etcd, serverForTests } from "@engenho/testbed";
 import type { BackendError } from "@engenho/sdk";
@@ -9,7 +9,7 @@ import { describe, expect, onTestFinished, test } from "vitest";
 import { createRaftBackend, type RaftBackendOptions } from "../src/index.ts";
 import { refusal } from "./by-clock.ts";
 import { makeAuthority } from "./certificates.ts";
-import { openMember, planNode, planNodes, refusalOf } from "./member-support.ts";
+import { makeDirectory, openMember, planNode, planNodes, refusalOf } from "./member-support.ts";
 import { configMap, contentOf, patientMs } from "./support.ts";
 
 const server = await serverForTests(etcd);
@@ -49,6 +49,22 @@ describe.skipIf(!canRun)("with TLS", () => {
     expect(contents).toEqual([{ one: "1" }, { one: "1" }, { one: "1" }]);
     const client = await openClient(nodes[1]?.clientUrl ?? "", authority(loopback));
     expect(await contentOf(client)).toEqual({ one: "1" });
+  });
+
+  test("the manual's one certificate serves all nodes of a machine, and keeps others out", async () => {
+    const page = readFileSync(new URL("../../../docs/backends/etcd.md", import.meta.url), "utf8");
+    const cwd = makeDirectory();
+    execSync(/^openssl [^`]+/m.exec(page)?.[0] ?? "false", { cwd, stdio: "pipe" });
+    const cert = readFileSync(join(cwd, "cert.pem"));
+    const tls = { ca: cert, cert, key: readFileSync(join(cwd, "key.pem")) };
+    expect(statSync(join(cwd, "key.pem")).mode & 0o077).toBe(0);
+    const nodes = await planNodes(2, "https");
+    const stores = await Promise.all(nodes.map((node) => openMember({ ...node, tls })));
+    await stores[0]?.apply("json", configMap("one", "1"));
+    expect(await Promise.all(stores.map(contentOf))).toEqual([{ one: "1" }, { one: "1" }]);
+    const endpoints = [nodes[0]?.clientUrl ?? ""];
+    const withoutKey = await refusal({ endpoints, tls: { ca: cert } });
+    expect(withoutKey).toMatchObject({ code: "permission_denied" });
   });
 
   test("a node does not use the plain URL that a member offers as well", async () => {

@@ -68,7 +68,10 @@ describe("the peers' URLs", () => {
   const secure = { 1: "https://127.0.0.1:2380", 2: "https://localhost:2382" };
   const clientUrl = "http://127.0.0.1:2379";
   const plan = (logDir: string, options: Partial<RaftMemberOptions>) =>
-    planMember(logDir, checkMemberOptions({ nodeId: 1, logDir, ...options }));
+    planMember(
+      logDir,
+      checkMemberOptions({ nodeId: 1, logDir, allowLocalUsers: true, ...options }),
+    );
 
   function directoryWithLog(): string {
     const logDir = makeDirectory();

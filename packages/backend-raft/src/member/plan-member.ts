@@ -30,7 +30,7 @@ export function checkMemberOptions(options: RaftMemberOptions): MemberSettings {
   const id = checkNodeId(nodeId);
   if (peers !== undefined && !Object.hasOwn(peers, id))
     throw new TypeError(`peers must include this node: ${id}`);
-  return {
+  const settings = {
     nodeId: id,
     // `etcdctl member add` prints self-signed URLs. A founder may not give them: see `firstStart`.
     peers: peers && checkPeerUrls(peers, { ...policy, allowsSelfSigned: true }),
@@ -38,6 +38,11 @@ export function checkMemberOptions(options: RaftMemberOptions): MemberSettings {
     policy,
     flags,
   };
+  // etcd cannot tell who owns a connection, and `auth` does not guard the port for its peers.
+  if (policy.hasTls || policy.insecure || isSwitchedOn(options.allowLocalUsers)) return settings;
+  throw new TypeError(
+    'without `tls`, every user of this machine can read and change the member\'s keys: use https with `tls`, or set `allowLocalUsers: true`; see "Members on one machine" in docs/backends/etcd.md',
+  );
 }
 
 function checkPeerUrls(peers: MemberRecord["peers"], policy: UrlPolicy): MemberRecord["peers"] {
