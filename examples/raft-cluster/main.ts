@@ -15,7 +15,8 @@ const running: NodeProcess[] = [];
 
 function start(nodeId: number): NodeProcess {
   const logDir = join(directory, `node-${nodeId}`);
-  const node = startNode({ nodeId, peers, logDir, etcd });
+  // This cluster holds only a greeting. For real data, set `tls` instead of `allowLocalUsers`.
+  const node = startNode({ nodeId, peers, logDir, etcd, allowLocalUsers: true });
   running.push(node);
   return node;
 }

@@ -15,7 +15,7 @@ const running: NodeProcess[] = [];
 
 function start(nodeId: number): NodeProcess {
   const logDir = join(directory, `node-${nodeId}`);
-  const node = startNode({ nodeId, peers, logDir, etcd });
+  const node = startNode({ nodeId, peers, logDir, etcd, allowLocalUsers: true });
   running.push(node);
   return node;
 }
