@@ -14,7 +14,9 @@ const warned = new Set<string>();
 
 /** Emits the warning at most once for each version in a process. */
 export function warnOfOldEtcd(version: string): void {
-  const [, line = "", patch = ""] = /^(\d+\.\d+)\.(\d+)/.exec(version) ?? [];
+  // No series before 3.5 is supported, and most of their releases have the same faults.
+  const judged = /^3\.[0-4]\./.test(version) ? "3.5.0" : version;
+  const [, line = "", patch = ""] = /^(\d+\.\d+)\.(\d+)/.exec(judged) ?? [];
   const fixed = fixedIn[line];
   if (fixed === undefined || Number(patch) >= fixed || warned.has(version)) return;
   warned.add(version);
