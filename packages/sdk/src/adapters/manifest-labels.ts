@@ -2,6 +2,7 @@
 
 import type { FormatAdapter } from "./format-adapter.ts";
 import type { ManifestValue } from "./manifest-value.ts";
+import { readYaml, readYamlAllowingNonFinite } from "./yaml/read-yaml.ts";
 
 /**
  * Returns the string values in `metadata.labels`. A body that cannot be parsed (HCL, an opaque
@@ -13,7 +14,9 @@ export function manifestLabels(
 ): ReadonlyMap<string, string> {
   let manifest: ManifestValue | undefined;
   try {
-    manifest = adapter?.parse?.(body);
+    // `readYaml` refuses infinity and NaN, which matter only to a translation.
+    manifest =
+      adapter?.parse === readYaml ? readYamlAllowingNonFinite(body) : adapter?.parse?.(body);
   } catch {
     return new Map();
   }

@@ -57,6 +57,13 @@ test.each([
   await expect(names(store, options)).rejects.toThrow(TypeError);
 });
 
+test("a manifest that cannot be translated has its labels", async () => {
+  await using store = await filled();
+  await store.apply("yaml", Buffer.concat([manifest("e", "{app: web}"), Buffer.from("x: .inf")]));
+  expect(await names(store, { labelSelector: "app=web" })).toBe("ae");
+  expect(await names(store, { labelSelector: "!app" })).toBe("d");
+});
+
 test("pagination continues after an item that was deleted or relabelled", async () => {
   await using store = await filled();
   const after = { kind: "Pod", name: "b" };
