@@ -61,6 +61,11 @@ export class Damage {
     });
   }
 
+  /** The first corrupt entry whose reference is not fully known, so that nothing can remove it. */
+  firstUncertain(): DamagedEntry | undefined {
+    return this.#entries.find((entry) => !isCertain(knownOf(entry)));
+  }
+
   /** Adds a corrupt entry, replacing any earlier one at the same location. */
   add(entry: DamagedEntry): void {
     this.#entries = [...this.#entries.filter(({ where }) => where !== entry.where), entry];
@@ -106,7 +111,11 @@ function covers(entry: DamagedEntry, ref: ResourceRef): boolean {
 /** Whether the corrupt entry definitely belongs to this reference, not just possibly. */
 function isRepairedBy({ known, isPlaceOf }: DamagedEntry, ref: ResourceRef): boolean {
   if (isPlaceOf !== undefined) return isPlaceOf(ref);
-  return known.kind !== undefined && known.name !== undefined && known.namespace !== undefined;
+  return isCertain(known);
+}
+
+function isCertain({ kind, name, namespace }: DamagedEntry["known"]): boolean {
+  return kind !== undefined && name !== undefined && namespace !== undefined;
 }
 
 function corrupt({ where, reason, denied }: DamagedEntry): BackendError {

@@ -207,7 +207,7 @@ function isUnresponsive(failure: BackendError): boolean {
 }
 
 /** Changes outcome `none` to `unknown`, for a restore that has already changed something. */
-function withEffect(error: unknown): unknown {
+export function withEffect(error: unknown): unknown {
   if (!BackendError.is(error) || error.outcome !== "none") return error;
   const { code, reason, field, retryable } = error;
   return new BackendError(code, reason, { field, retryable, outcome: "unknown", cause: error });

@@ -1,6 +1,12 @@
 /** How the SDK handles corrupt entries and a failed store. */
 
-import { BackendError, type Driver, StoreFailedError, type StoreBackend } from "@engenho/sdk";
+import {
+  BackendError,
+  type Driver,
+  encodeSnapshot,
+  StoreFailedError,
+  type StoreBackend,
+} from "@engenho/sdk";
 import { describe, expect, test } from "vitest";
 import { MapDriver } from "../map-driver.ts";
 import { body, failure, open, ref, settle } from "../support.ts";
@@ -126,6 +132,44 @@ describe("a corrupt entry", () => {
     expect(
       await failure(backend.apply("native", body("bad"), { ifRevision: "absent" })),
     ).toMatchObject({ code: "conflict" });
+  });
+});
+
+describe("a restore without replaceAll, and a corrupt entry whose resource is unknown", () => {
+  const damage = { where: "7f3a.json", reason: "it is torn", known: {} };
+  const snapshot = encodeSnapshot([{ ref: ref("a"), envelope: body("a") }]);
+
+  test("writes the snapshot, and fails because the entry remains", async () => {
+    const driver = new MapDriver();
+    driver.damaged = [damage];
+    await using backend = await open(driver);
+    expect(await failure(backend.restore(snapshot))).toMatchObject({
+      code: "corrupt",
+      outcome: "unknown",
+      message: expect.stringContaining(damage.where),
+    });
+    expect(driver.steps).toEqual([{ verb: "put", ref: ref("a") }]);
+
+    driver.damaged = [];
+    await backend.restore(snapshot);
+    expect(await backend.snapshot()).toEqual(snapshot);
+  });
+
+  test("leaves a readable store if it has overwritten the entry", async () => {
+    const driver = new MapDriver();
+    driver.damaged = [damage];
+    await using backend = await open(driver);
+    driver.after = () => void (driver.damaged = []);
+    await backend.restore(snapshot);
+    expect(await backend.snapshot()).toEqual(snapshot);
+  });
+
+  test("succeeds if the source saw only a part, because the entry may lie outside it", async () => {
+    const driver = new MapDriver();
+    driver.damaged = [{ ...damage, known: { namespace: "other" } }];
+    await using backend = await open(driver);
+    await backend.restore(snapshot, { facts: { scope: [{ namespaces: ["default"] }] } });
+    expect((await backend.get(ref("a"), "native")).body).toEqual(body("a"));
   });
 });
 
