@@ -1,9 +1,13 @@
 /** The suite on an etcd with little room. */
 
+import { execFile } from "node:child_process";
+import { promisify } from "node:util";
 import {
+  conformanceBin,
   etcd,
   findServer,
   oldestEtcd,
+  openWorkspace,
   serverForTests,
   startEtcd,
   suiteByAddress,
@@ -24,6 +28,17 @@ test.skipIf(server === undefined)("a run does what fits, and stops before the al
   expect(run, run.output).toMatchObject({ status: 2, notPassed: ["CORE-117 skipped"] });
   expect(run.output).toMatch(/history stays.*its quota of 4\.0 MB/s);
   await gateway(endpoint, "kv/put", { key: btoa("another client"), value: btoa("writes") });
+});
+
+test.skipIf(server === undefined)("bench names its traces, and no size of the suite", async () => {
+  const [endpoint = ""] = (await startCluster(server)).endpoints;
+  await using workspace = await openWorkspace();
+  const address = `etcd://${new URL(endpoint).host}/shop`;
+  const args = [conformanceBin, "bench", address, "--resources=10", "--no-baseline"];
+  const env = { ...process.env, XDG_CACHE_HOME: workspace.directory };
+  const { stdout } = await promisify(execFile)(process.execPath, args, { env });
+  expect(stdout).toContain("history stays");
+  expect(stdout).not.toMatch(/--quick|--smoke/);
 });
 
 test.skipIf(oldest === undefined)(
