@@ -75,7 +75,7 @@ test("a program joins interop and the test of a mix, on scratch stores that are 
   writeFileSync(join(directory, "mix.yaml"), JSON.stringify({ faces }));
   mkdirSync(join(directory, "data"));
 
-  const passed = { code: 0, output: expect.stringContaining("as root") };
+  const passed = { code: 0, output: expect.not.stringContaining("as root") };
   expect(await suite("interop", "py:./data", "dir:./rest")).toMatchObject(passed);
   expect(await suite("mix.yaml", "--smoke", ...suiteShare())).toMatchObject(passed);
   expect(readdirSync(directory, { recursive: true })).toEqual(["data", "mix.yaml"]);

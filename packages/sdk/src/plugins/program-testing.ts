@@ -13,8 +13,6 @@ import { directoryIn } from "./program-address.ts";
 const prefix = "engenho-scratch-";
 
 export const programTesting: PluginTesting = {
-  notice: () =>
-    "Do not test a driver program as root: the suite tries names such as /a, which a faulty program writes outside its directory.",
   scratch(address, name) {
     const [scheme] = address.split(":", 1);
     if (directoryIn(address, ".") !== undefined)

@@ -40,7 +40,7 @@ Options:
   --resources N            the size of the large store; the small one has a tenth
                            (default: ${defaultResources}; ${defaultManagedResources} if a backend restricts kinds or manifests)
   --backend SCHEME=MODULE  use this plugin for addresses with this scheme; repeatable.
-                           MODULE may be a driver program. Do not run that as root
+                           MODULE may be a driver program
   --no-baseline            leave out the journaled directory
   --timeout S              seconds that a store may go without progress (default: 30; 60 with CI=true)
   --report DIR             write DIR/${benchFile}

@@ -64,7 +64,7 @@ export async function scaffoldProgram(directory: string, name: string): Promise<
     `  ${installedCommand("conformance")} --exec ${shellQuote(program)}`,
     `  ${installedCommand("engenho")} serve mine:./data --backend mine=${program}`,
     "",
-    "In CI, install Node and the suite, run this as an ordinary user, and keep the folder reports:",
+    "In CI, install Node and the suite, run this, and keep the folder reports:",
     `  exec ${inCi} --exec ${shellQuote(program)} --no-full --report reports`,
   ];
 }
