@@ -39,16 +39,21 @@ function keyOf({ kind, name, namespace }: ResourceRef): string {
   return JSON.stringify({ kind, name, namespace });
 }
 
-function openExclusively(file: string): Database {
+function prepareTable(db: Database, create: boolean): void {
+  if (db.query("SELECT 1 FROM sqlite_schema WHERE name = 'entries'").get() !== null) return;
+  // A command that only reads must not add a table to another program's database.
+  if (!create) throw new BackendError("not_found", "the database is not a store");
+  db.run("CREATE TABLE entries (key TEXT PRIMARY KEY, envelope BLOB, revision TEXT)");
+}
+
+function openExclusively(file: string, create: boolean): Database {
   // Stores hold Secrets, and SQLite would let every user read a new file.
   if (!existsSync(file)) writeFileSync(file, "", { flag: "a", mode: 0o600 });
   const db = new Database(file);
   try {
     db.run("PRAGMA locking_mode = EXCLUSIVE");
     db.run("BEGIN EXCLUSIVE");
-    db.run(
-      "CREATE TABLE IF NOT EXISTS entries (key TEXT PRIMARY KEY, envelope BLOB, revision TEXT)",
-    );
+    prepareTable(db, create);
     db.run("COMMIT");
     return db;
   } catch (cause) {
@@ -72,7 +77,7 @@ export const plugin: BackendPlugin = {
       key: file,
       async open({ create, defaultNamespace }) {
         if (!create && !existsSync(file)) throw new BackendError("not_found", "no such file");
-        return await createBackend(createDriver(openExclusively(file)), {
+        return await createBackend(createDriver(openExclusively(file, create)), {
           name: "bun-sqlite",
           defaultNamespace,
           capabilities: { durability: "process", sharing: "exclusive" },

@@ -6,6 +6,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
+import { DatabaseSync } from "node:sqlite";
 import type { Report } from "@engenho/conformance";
 import { bun, deno, freePorts, runtimeVariables, serverForTests } from "@engenho/testbed";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
@@ -116,6 +117,22 @@ test.skipIf(runtimes[0]?.program === undefined)(
       expect(output).toContain(advice);
     }
     expect(requests).toEqual([]);
+  },
+);
+
+test.skipIf(runtimes[0]?.program === undefined)(
+  "the Bun example adds no table to another program's database",
+  async () => {
+    const file = join(project, "foreign.db");
+    const db = new DatabaseSync(file);
+    db.exec("CREATE TABLE orders (id INTEGER)");
+    db.close();
+    const before = await readFile(file);
+    const { output } = await shell(
+      "bunx --bun engenho get configmaps --store mine:./foreign.db --backend mine=./bun-sqlite.ts",
+    );
+    expect(await readFile(file)).toEqual(before);
+    expect(output).toContain("not a store");
   },
 );
 
