@@ -1,7 +1,13 @@
 /** A backend that follows names out of its store fails, and harms nothing. It runs as root. */
 
 import { dirname, join } from "node:path";
-import { binFlags, conformanceBin, startSystemd, systemdProblem } from "@engenho/testbed";
+import {
+  binFlags,
+  conformanceBin,
+  engenhoBin,
+  startSystemd,
+  systemdProblem,
+} from "@engenho/testbed";
 import { describe, expect, test } from "vitest";
 import type { Case } from "../../packages/conformance/test/fixtures/escapes/run-mistakes.ts";
 
@@ -111,6 +117,18 @@ describe.skipIf(problem !== undefined)("in a disposable machine", { timeout: 300
     const { code, output, complaint } = await runHarmlessly(conformanceBin, subject, "--smoke");
     expect(output + complaint).toContain("without a namespace changed files outside the store");
     expect(code).toBe(2);
+  });
+
+  test.for([
+    ["a store of one kind", conformanceBin, "follows:shop?kind=Widget"],
+    ["one with the kind in its path", conformanceBin, "follows:shop?kind=Widget&byKind"],
+    ["a mix with such a part", engenhoBin, "test", join(fixtures, "namespaced-mix.yaml")],
+  ])("nor on %s", async ([, ...command]) => {
+    const plugin = `follows=${join(fixtures, "namespaced-plugin.ts")}`;
+    const args = [...command, "--smoke", "--backend", plugin];
+    const { code, output, complaint } = await runHarmlessly(...args);
+    expect(output + complaint).toContain("without a namespace changed files outside the store");
+    expect(code).toBe(command[0] === engenhoBin ? 1 : 2);
   });
 
   test("a driver that turns the name . into a file beside its store fails", async () => {

@@ -19,10 +19,16 @@ const partsKey = Symbol.for("engenho.mix.parts");
 export function linkToParts(
   capabilities: Capabilities,
   partOf: PartOf,
-  parts: readonly Store[],
+  parts: readonly StoreBackend[],
 ): Capabilities {
   const links = { [partOfKey]: { value: partOf }, [partsKey]: { value: parts } };
   return Object.defineProperties({ ...capabilities }, links);
+}
+
+/** The stores that hold the resources of a mix, or the store itself if it is not a mix. */
+export function partsOf(store: StoreBackend): readonly StoreBackend[] {
+  const parts: readonly StoreBackend[] | undefined = Reflect.get(store.capabilities, partsKey);
+  return parts?.flatMap((part) => partsOf(part)) ?? [store];
 }
 
 /** Whether other processes can open the store, or any part of it. */

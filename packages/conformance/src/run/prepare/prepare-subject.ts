@@ -83,7 +83,7 @@ export async function openFirstStore(
     const why =
       fault ?? whyUntestable(capabilities, subject) ?? manifestFault(capabilities, subject);
     if (why !== undefined) throw new CannotRunError(why);
-    const danger = await rootFault(instance.backend, timeoutMs);
+    const danger = await rootFault(instance.backend, subject, timeoutMs);
     if (danger !== undefined) throw new CannotRunError(danger);
     return { ...usableHooks(subject), backend: name, capabilities: structuredClone(capabilities) };
   } catch (error) {
