@@ -74,6 +74,13 @@ test("-f accepts directories, -R, comma-separated lists and patterns", async () 
   expect((await apply("-f", join(root, "*.none"))).stderr).toContain("no file matches");
 });
 
+test("a pattern follows links to directories as a shell does", async () => {
+  const root = await directoryWith({ "app/a/a.yaml": configMap("a"), "b/b.yaml": configMap("b") });
+  await symlink(join(root, "b"), join(root, "app/b"));
+  expect((await apply("-f", join(root, "app/*/*.yaml"))).stdout).toBe(created("a", "b"));
+  expect((await apply("-f", join(root, "app/**/*.yaml"))).stdout).toBe(created("a"));
+});
+
 const clusterScoped = `
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole

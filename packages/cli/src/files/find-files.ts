@@ -110,7 +110,8 @@ function splitList(value: string): readonly string[] {
 /** Windows shells do not expand patterns, and other shells do not expand quoted ones. */
 function expandPattern(value: string): readonly string[] {
   if (!/[*?[]/.test(value) || value.includes("://") || statOf(value) !== undefined) return [value];
-  const matches = globSync(value).sort();
+  // As in a shell, `**` follows no link, because it could walk the whole disk.
+  const matches = globSync(value, { followSymlinks: !value.includes("**") }).sort();
   if (matches.length === 0) throw new BackendError("not_found", `no file matches ${value}`);
   return matches;
 }
