@@ -9,6 +9,7 @@ import {
   findMisplaced,
   type Misplaced,
   moveMisplaced,
+  SeenVersions,
 } from "../src/internal.ts";
 import { durable, failureOf, manifest, memory } from "./support.ts";
 
@@ -248,23 +249,23 @@ describe("a move of the command", () => {
 
   test("takes a late write to the source along", async () => {
     const source = contended(from, 1);
-    await moveMisplaced(() => misplaced(source), options);
+    const versions = new SeenVersions(undefined);
+    await moveMisplaced(async () => versions.add(await misplaced(source)), options);
     expect((await to.get(one, "json")).body).toEqual(pod("one", 1));
     expect(counts()).toEqual([0, 1]);
   });
 
-  test("replaces a late write to the target", async () => {
-    await copyMisplaced(await misplaced(from, contended(to, 1)), options);
-    expect((await to.get(one, "json")).body).toEqual(pod("one"));
+  test("stops at a late write to the target", async () => {
+    const copying = copyMisplaced(await misplaced(from, contended(to, 1)), options);
+    expect(await failureOf(copying)).toMatchObject(conflict);
+    expect((await to.get(one, "json")).body).toEqual(pod("one", 1));
   });
 
   test("ends although another client keeps writing", async () => {
     const source = contended(from, 50);
-    const copying = copyMisplaced(await misplaced(from, contended(to, 50)), options);
-    expect(await failureOf(copying)).toMatchObject(conflict);
-    expect(await failureOf(moveMisplaced(() => misplaced(source), options))).toMatchObject(
-      conflict,
-    );
+    const versions = new SeenVersions(undefined);
+    const moving = moveMisplaced(async () => versions.add(await misplaced(source)), options);
+    expect(await failureOf(moving)).toMatchObject(conflict);
   });
 
   test("goes on if another process has deleted the original", async () => {
@@ -295,8 +296,10 @@ describe("a move of the command", () => {
   test("does not name a copy that the target refused as written", async () => {
     const written: unknown[] = [];
     const confirm = async (ref: unknown): Promise<void> => void written.push(ref);
-    await copyMisplaced(await misplaced(from, contended(to, 1)), { ...options, confirm });
-    expect(written.filter(Boolean)).toEqual([one]);
+    await failureOf(
+      copyMisplaced(await misplaced(from, contended(to, 1)), { ...options, confirm }),
+    );
+    expect(written).toEqual([undefined, undefined, undefined]);
   });
 
   test("keeps the original if it is taken over during the copy", async () => {

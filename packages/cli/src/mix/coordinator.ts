@@ -131,7 +131,7 @@ export class Coordinator {
     const isRefused = decision.answer === "refuse" && request.forget !== undefined;
     if (!isRefused && (await this.#createNewParts(decision))) return undefined;
     if (request.isCheck) return decision;
-    if (!(await this.#runSteps(observation, decision, request))) return undefined;
+    if (!(await this.#runSteps(observation, decision, request, survey))) return undefined;
     const { layout, changesRoutes } = decision;
     this.#hasRecordedRoutes = !isReader || (!changesRoutes && layout?.unfinished === null);
     return decision;
@@ -202,10 +202,11 @@ export class Coordinator {
     observation: Observation,
     { steps }: Decision,
     { restore }: Request,
+    survey: Survey | undefined,
   ): Promise<boolean> {
     if (steps.length > 0 && this.#isReadOnly)
       throw new BackendError("permission_denied", "the store was opened read-only");
-    const runner = new StepRunner(this.#parts, observation, this.#purpose);
+    const runner = new StepRunner(this.#parts, observation, this.#purpose, survey);
     this.#runner = runner;
     try {
       return await runner.run(steps, restore);

@@ -1,4 +1,4 @@
-/** What a repeated move does with a copy that a client has edited since the interruption. */
+/** What a repeated or running move does with a copy that a client has edited. */
 
 import { mix } from "@engenho/faces";
 import { expect, test } from "vitest";
@@ -112,4 +112,33 @@ test("mix() stops at the edit", async () => {
   const moving = mix({ routes: [], otherwise: await open(to), retired: [await open(from)] });
   await expect(moving).rejects.toMatchObject({ code: "conflict" });
   expect([contentAt(from), contentAt(to)]).toEqual([{ [key]: 1 }, { [key]: 2 }]);
+});
+
+/** Pauses a move of the Secrets `a` and `b` once it has copied `a`, and before it copies `b`. */
+async function pausedAfterCopy(source: string) {
+  const { file, snapshot } = await workspace();
+  const secretsIn = (store: string, retired: readonly string[] = []) =>
+    file({ routes: [{ kinds: ["Secret"], store }], otherwise: "vol:rest", retired });
+  await run(["restore", secretsIn(source), snapshot({ [key]: 1, "Secret default/b": 1 })]);
+  const path = secretsIn("vol:b", [source]);
+  const move = await runUntil(["serve", path], ({ name }) => name === "b");
+  expect([contentAt(source)[key], contentAt("vol:b")[key]]).toEqual([1, 1]);
+  return move;
+}
+
+test.for(["vol:a", "vol:cluster"])("a running move from %s stops at the edit", async (source) => {
+  const move = await pausedAfterCopy(source);
+  await put("vol:b", 2);
+  expect(await move.resume()).toEqual({
+    status: 1,
+    output: expect.stringMatching(/default\/a cannot be moved.*different content/),
+  });
+  expect([contentAt(source)[key], contentAt("vol:b")[key]]).toEqual([1, 2]);
+});
+
+test.for(["vol:a", "vol:cluster"])("a running move takes an edit in %s along", async (source) => {
+  const move = await pausedAfterCopy(source);
+  await put(source, 2);
+  expect(await move.resume()).toMatchObject({ status: 0 });
+  expect([contentAt(source)[key], contentAt("vol:b")[key]]).toEqual([undefined, 2]);
 });

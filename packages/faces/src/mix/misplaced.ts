@@ -23,6 +23,8 @@ export interface Misplaced {
    */
   readonly full: ResourceRef;
   readonly to: StoreBackend;
+  /** The envelopes that the move may replace in the target. Default: none. */
+  readonly replaceable?: readonly Uint8Array[];
 }
 
 /** What the parts hold, compared with the routes. */
