@@ -19,9 +19,9 @@ export const plugin = {
 };`;
 
 /** The last value of an address names a directory. */
-async function mixOf(secrets: string, otherwise: string) {
+async function mixOf(secrets: string, otherwise: string, source = plugin) {
   const root = await directoryWith({
-    "plugin.mjs": plugin,
+    "plugin.mjs": source,
     "objects.yaml": secret("login") + configMap("settings"),
   });
   const file = join(root, "cluster.yaml");
@@ -104,6 +104,49 @@ test("a retired part that is recorded like one in use is refused, until it is sp
   expect((await get()).stdout).toBe(both);
   route(`${prefix}k3`);
   expect((await get()).stdout).toBe(both);
+});
+
+/** Its key has no token, and it throws a plain error in that step if the address has none. */
+function needingToken(step: "parse" | "open"): string {
+  const check = 'if (!address.includes("token=")) throw new Error("the token is missing");';
+  return `
+import { createFsBackend } from "@engenho/backend-fs";
+export const plugin = {
+  version: 1,
+  parse(address) {
+    ${step === "parse" ? check : ""}
+    const root = import.meta.dirname + "/" + address.split("=").at(-1);
+    return {
+      key: "db:" + root,
+      async open({ create, defaultNamespace }) {
+        ${check}
+        return createFsBackend({ root, create, defaultNamespace });
+      },
+    };
+  },
+};`;
+}
+
+test.for([
+  { needed: "in its key", prefix: "db://h?token=Hunter22&db=", source: plugin },
+  { needed: "to parse", prefix: "db://h?token=Hunter22&db=", source: needingToken("parse") },
+  { needed: "to open", prefix: "db://h?token=Hunter22&db=", source: needingToken("open") },
+])("a copy is refused if its original needs a secret $needed", async ({ prefix, source }) => {
+  const { root, run, file, route, get } = await mixOf(`${prefix}original`, "./rest", source);
+  const write = (name: string) => {
+    writeFileSync(join(root, "more.yaml"), secret(name));
+    return run("apply", "-f", join(root, "more.yaml"), "-s", file);
+  };
+  cpSync(join(root, "original"), join(root, "stale"), { recursive: true });
+  await write("newer");
+
+  route(`${prefix}stale`);
+  const { status, stderr } = await write("third");
+  expect(status).toBe(1);
+  expect(stderr).toContain("cannot be compared without its login");
+  const [, printed = ""] = /engenho forget \S+ '(.*?)'/.exec(stderr) ?? [];
+  expect(await run("forget", file, printed)).toMatchObject({ status: 0 });
+  expect(await get()).toEqual({ status: 0, stdout: both, stderr: "" });
 });
 
 describe.for(["db:key=", "db:host=h;rootKey="])("a copy of %spassengers", (prefix) => {
