@@ -42,6 +42,28 @@ test("a foreground deletion spares dependents that were released after it listed
   expect(await namesOf(store, "ConfigMap")).toEqual(["recreated", "released"]);
 });
 
+test("deletes in flight spare the objects that an atomic restore has brought back", async () => {
+  const { store, send } = await serve();
+  await send("POST", "/api/v1/namespaces", { metadata: { name: "shop" } });
+  for (const name of ["a", "b"]) await putMap(store, name, { namespace: "shop" });
+  const snapshot = await store.snapshot();
+  const restored = Promise.withResolvers<void>();
+  const remove = store.delete.bind(store);
+  const spy = vi
+    .spyOn(store, "delete")
+    .mockImplementation((ref, options) => restored.promise.then(() => remove(ref, options)));
+  await send("DELETE", "/api/v1/namespaces/shop");
+  await expect.poll(() => spy.mock.calls.length, patiently).toBe(2);
+  await store.restore(snapshot);
+  restored.resolve();
+  await Promise.allSettled(spy.mock.results.map(({ value }) => value));
+  // A write waits for the attempts of its object's delete.
+  for (const name of ["a", "b"]) {
+    const path = `/api/v1/namespaces/shop/configmaps/${name}`;
+    expect((await send("PUT", path, { metadata: { name } })).status).toBe(200);
+  }
+});
+
 test("encrypted objects go with their Namespace and definition, and Nomad jobs stay", async () => {
   const { store, send } = await serve();
   await send("POST", "/api/v1/namespaces", { metadata: { name: "shop" } });

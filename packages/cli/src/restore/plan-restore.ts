@@ -5,6 +5,7 @@ import {
   Domain,
   formatReference,
   type KeptResource,
+  managedBy,
   referenceKey,
   type ResourceRef,
   type SnapshotEntry,
@@ -16,6 +17,7 @@ import { checkKept, isInScope, unseenReason } from "@engenho/sdk/internal";
 import { definitionOf, referenceKind } from "../kinds/definitions.ts";
 import { defaultNamespace } from "../stores/open-options.ts";
 import { cancelDeletion, manifestOf } from "../kinds/cancel-deletion.ts";
+import { shellWord } from "../terminal/shell-word.ts";
 import { readTarget, type TargetContent } from "./read-target.ts";
 
 export interface RestoreSource {
@@ -41,7 +43,8 @@ export interface RestorePlan {
  * itself, because it also knows other people's objects. For every other store, and for objects in
  * another part of a mix, it is checked here.
  *
- * @throws BackendError if the store does not accept the kind, name or namespace of an entry.
+ * @throws BackendError if the store does not accept the kind, name or namespace of an entry, or if
+ *   an unfinished deletion could remove an entry afterwards.
  */
 export async function planRestore(
   store: StoreBackend,
@@ -60,7 +63,9 @@ export async function planRestore(
   const isUnseen = (ref: ResourceRef): boolean => !isInScope(facts.scope, ref);
   const missingRefs = missing.map(({ ref }) => ref);
   const removing = missingRefs.filter((ref) => !isUnseen(ref));
-  staying = staying.concat(missingRefs.filter(isUnseen));
+  const unseen = missingRefs.filter(isUnseen);
+  staying = staying.concat(unseen);
+  refuseDeletions(store, current.entries, wanted, unseen);
 
   const kept = checkKept((await store.wouldKeep?.({ removing, staying, writing: wanted })) ?? []);
   const keptKeys = new Set(kept.map(({ ref }) => referenceKey(ref)));
@@ -80,6 +85,39 @@ export async function planRestore(
     }
   }
   return { current, wanted, missing: missingRefs, kept, carriedOver };
+}
+
+/**
+ * The deletion of a Namespace or CustomResourceDefinition goes on if the source could not see it.
+ * One that the restore cancels may have deletes in flight. An atomic restore makes those fail with
+ * its new revisions, but any other leaves the revisions of unchanged objects as they are.
+ *
+ * @throws BackendError `conflict`
+ */
+function refuseDeletions(
+  store: StoreBackend,
+  current: readonly SnapshotEntry[],
+  wanted: readonly SnapshotEntry[],
+  unseen: readonly ResourceRef[],
+): void {
+  const { capabilities } = store;
+  // A mix restores each part by itself, and pauses its servers meanwhile.
+  const isMix = store.diagnostics().parts !== undefined;
+  const isAtomic = capabilities.restore === "atomic" && unseen.length === 0;
+  const mayBeInFlight = capabilities.sharing === "shared" && !isAtomic && !isMix;
+  if (!mayBeInFlight && unseen.length === 0) return;
+  const unseenKeys = new Set(unseen.map(referenceKey));
+  const findContent = contentFinder(wanted.map(({ ref }) => ref));
+  for (const entry of current) {
+    const { ref } = entry;
+    if (!mayBeInFlight && !unseenKeys.has(referenceKey(ref))) continue;
+    const content = findContent(entry);
+    if (content === undefined || cancelDeletion(entry) === undefined) continue;
+    if (managedBy(capabilities, ref.kind) === "objects") continue;
+    const problem = `${formatReference(ref)} is being deleted, which could remove ${formatReference(content)} after the restore`;
+    const fix = `finish that first with engenho delete ${ref.kind} ${shellWord(ref.name)}`;
+    throw new BackendError("conflict", `${problem}: ${fix}`);
+  }
 }
 
 function withFullReferences(
