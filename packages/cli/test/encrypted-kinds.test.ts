@@ -70,6 +70,22 @@ test("an encrypted Secret is noticed behind many plain ones", async () => {
   expect(await apply(secret("new"), address)).toMatchObject(refusal);
 });
 
+test("a watch says that it leaves an encrypted Secret out", async () => {
+  const address = await putRaw(await storeWith(secret("plain")), "Secret", ciphertext);
+  const url = await start(["serve", address, "--port", "0"]).shows(/ is at (\S+),/);
+  const watch = start(["watch", "secrets", "-A", "-o", "name", "-s", url]);
+  await watch.shows(/ADDED secret\/plain/);
+  expect((await watch.stop()).stderr).toContain("cannot show 1 of the stored secrets");
+  expect(await engenho("watch", "secrets", "other", "-n", "shop", "-s", url)).toMatchObject({
+    status: 0,
+    stderr: "",
+  });
+  expect(await engenho("watch", "secrets", "old", "-n", "shop", "-s", url)).toMatchObject({
+    status: 1,
+    stderr: expect.stringContaining('cannot show secrets "old"'),
+  });
+});
+
 test("only a kind that is itself encrypted is refused", async () => {
   const address = await putRaw(await temporaryDirectory(), "Secret", ciphertext);
   await putRaw(address, "ConfigMap", "k8s\0");

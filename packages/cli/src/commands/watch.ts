@@ -38,8 +38,9 @@ export const watch: Command = {
     void terminal.untilInterrupted().then(() => stop.abort());
     const format = textOption(options, "output");
     const linesOf = printerOf(selected, format);
+    const onWarning = (reason: string): void => terminal.log(visible(`warning: ${reason}`));
     for await (const event of selected.kind.watch(
-      selected.query,
+      { ...selected.query, onWarning },
       format === "json" ? "object" : "table",
       stop.signal,
     )) {
