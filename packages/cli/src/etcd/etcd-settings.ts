@@ -11,6 +11,7 @@ import {
   loopbackHosts,
   readTls,
 } from "../server/listener.ts";
+import type { Port } from "../server/check-ports.ts";
 import { readCertificate } from "../server/credentials.ts";
 
 const etcdOnlyTexts = [
@@ -120,6 +121,12 @@ export function etcdSettingsOf(options: Options): EtcdSettings | undefined {
     ...Object.fromEntries(etcdKeys.map((key) => [key, textOption(options, key)])),
     ...Object.fromEntries(sharedSwitches.map((key) => [key, options[key] === true])),
   };
+}
+
+export function etcdPorts(settings: EtcdSettings, place?: string): readonly Port[] {
+  return [settings.port ?? defaultEtcdPort, settings["metrics-port"]]
+    .filter((port) => port !== undefined)
+    .map((port) => ({ place, port: Number(port), host: settings.host ?? "127.0.0.1" }));
 }
 
 /** Reads and checks the files that the settings name. */

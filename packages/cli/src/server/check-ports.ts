@@ -5,7 +5,6 @@
 
 import { createServer } from "node:net";
 import { listenError } from "@engenho/sdk/internal";
-import { defaultEtcdPort, type EtcdSettings } from "../etcd/etcd-settings.ts";
 import { at } from "../files/read-input.ts";
 import { defaultPort, type Listener } from "./listener.ts";
 
@@ -18,12 +17,6 @@ export interface Port {
 
 export function kubernetesPorts({ port, host }: Listener, place?: string): readonly Port[] {
   return [{ place, port: Number(port ?? defaultPort), host: host ?? "127.0.0.1" }];
-}
-
-export function etcdPorts(settings: EtcdSettings, place?: string): readonly Port[] {
-  return [settings.port ?? defaultEtcdPort, settings["metrics-port"]]
-    .filter((port) => port !== undefined)
-    .map((port) => ({ place, port: Number(port), host: settings.host ?? "127.0.0.1" }));
 }
 
 /**
