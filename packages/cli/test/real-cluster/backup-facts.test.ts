@@ -113,6 +113,22 @@ describe.skipIf(started === undefined)("on a real cluster", { timeout: 600_000 }
     },
   );
 
+  test("an apply refuses the export of a finished Pod, and runs it without its status", async () => {
+    const store = address("exported");
+    await apply(store, pod("exported"));
+    await succeed("pod exported");
+    const exported = await objectOf("pod exported");
+    await others("delete pod exported");
+    const file = await fileWith("pod.json", JSON.stringify(exported));
+    expect(await attempt("apply", "-f", file, "-s", store)).toMatchObject({
+      status: 1,
+      stderr: expect.stringContaining("the cluster would run it again"),
+    });
+    expect(await isAlive("pod exported")).toBe(false);
+    await apply(store, JSON.stringify({ ...exported, status: undefined }));
+    expect(await isAlive("pod exported")).toBe(true);
+  });
+
   test("finished Jobs and Pods do not run again, unless the user asks for it", async () => {
     const store = address("work");
     await apply(store, job("done") + job("stays") + job("waits") + pod("once"));

@@ -12,6 +12,7 @@ import { isSame, type JsonObject, withMetadata } from "../values/json.ts";
 import { damageOf } from "./damage.ts";
 import { type DeleteOptions, type DeleteResult, requestedGracePeriod } from "./delete-request.ts";
 import { gracePeriodOf, isBeingDeleted } from "./finalizers.ts";
+import { refuseFinishedExport } from "./finished-exports.ts";
 import { isWholeApply, manifestOf } from "./managed-manifest.ts";
 import { withoutManagers } from "./manifest-managers.ts";
 import type { ObjectStore } from "./object-store.ts";
@@ -81,6 +82,7 @@ async function tryWrite(store: ObjectStore, request: WriteRequest): Promise<Writ
   const desired = request.change(shown);
   checkIdentity(request, desired);
   checkVersion(request, desired, shown);
+  if (isNew && !isRepair) refuseFinishedExport(request, desired);
 
   const next: CachedObject = {
     ref: current?.ref ?? { kind: storeKind(kind), name },

@@ -1,6 +1,5 @@
 /** What a write means for a Pod that the store runs itself. */
 
-import { finishedBeforeExport } from "@engenho/sdk/internal";
 import type { CachedObject } from "../cache/cached-object.ts";
 import { isBuiltIn } from "../kinds/kind.ts";
 import type { InvalidField } from "../http/api-error.ts";
@@ -28,24 +27,6 @@ export async function repairIfApplied(
   const options = store.preconditionsOf(kind).includes("replace") ? { ifRevision: revision } : {};
   return (await store.backend.apply(format, body, options)).warnings ?? [];
 }
-
-/**
- * The status with which `engenho apply` creates the export of a finished Pod, so that it does not
- * run again. Other clients create a Pod in order to run it, as `kubectl replace --force` does.
- */
-export function exportedEnd(
-  store: ObjectStore,
-  { kind, namespace, manager }: WriteRequest,
-  desired: JsonObject,
-): JsonObject | undefined {
-  if (manager !== commandManager || !isFinalPhase(desired)) return undefined;
-  if (!isBuiltIn(kind, "Pod") || store.managementOf(kind, namespace) !== "status") return undefined;
-  const phase = at(desired, "status", "phase");
-  return { phase, reason: finishedBeforeExport, observedGeneration: 1 };
-}
-
-export const exportedEndWarning =
-  "its status says that it has finished, so it does not run: to run it, delete it and apply it without a status";
 
 /**
  * The store replaces a Pod for a change that a cluster would refuse, and for a new image once it
@@ -76,7 +57,7 @@ function lossOfReplacement(pod: JsonObject): string | undefined {
   return listAt(pod, "spec", "volumes").some(isEmptyDir) ? "empty its emptyDir" : undefined;
 }
 
-function isFinalPhase(pod: JsonObject): boolean {
+export function isFinalPhase(pod: JsonObject): boolean {
   const phase = textAt(pod, "status", "phase");
   return phase === "Succeeded" || phase === "Failed";
 }
