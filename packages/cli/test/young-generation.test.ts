@@ -5,16 +5,20 @@ import { expect, test } from "vitest";
 
 const module = new URL("../src/etcd/limit-young-generation.ts", import.meta.url).href;
 
-/** The bytes of the young generation, after many new values have survived. */
-function sizeAfter(statement: string): number {
+/** The MiB of the young generation, after many new values have survived. */
+function sizeAfter(statements: string): number {
   const program = `
-    import { getHeapSpaceStatistics } from "node:v8";
-    import { limitYoungGeneration } from ${JSON.stringify(module)};
-    ${statement};
+    import { setImmediate as nextTurn } from "node:timers/promises";
+    import { limitYoungGeneration, youngGenerationBytes } from ${JSON.stringify(module)};
+    const shrink = () => gc({ type: "major", flavor: "last-resort" });
+    ${statements};
     let list;
-    for (let index = 0; index < 2_000_000; index++) list = JSON.parse("[]").concat([list]);
-    console.log(getHeapSpaceStatistics().find((each) => each.space_name === "new_space").space_size);`;
-  const args = ["--input-type=module", "--eval", program];
+    for (let index = 0; index < 2_000_000; index++) {
+      list = JSON.parse("[]").concat([list]);
+      if (index % 2_000 === 0) await nextTurn();
+    }
+    console.log(Math.round(youngGenerationBytes() / 2 ** 20));`;
+  const args = ["--expose-gc", "--input-type=module", "--eval", program];
   const { stdout, stderr } = spawnSync(process.execPath, args, { encoding: "utf8" });
   expect(stderr).toBe("");
   return Number(stdout);
@@ -22,4 +26,8 @@ function sizeAfter(statement: string): number {
 
 test("the young generation stays small while new values survive", () => {
   expect(sizeAfter("limitYoungGeneration()")).toBeLessThan(sizeAfter("") / 2);
+});
+
+test("it grows again after V8 has shrunk it, as in an idle process", () => {
+  expect(sizeAfter("limitYoungGeneration(); shrink()")).toBe(4);
 });
