@@ -12,28 +12,33 @@ const namespace = (metadata: string): string =>
 const settings = configMap("settings, namespace: shop");
 const refusal = expect.stringContaining("engenho delete Namespace shop");
 
-test("a shared store that restores resource by resource refuses until the deletion has ended", async () => {
-  await workspace();
-  const store = "vol:shared";
-  const file = join(await temporaryDirectory(), "saved");
-  const manifests = await fileWith("shop.yaml", namespace("name: shop") + settings);
-  await run(["apply", "-f", manifests, "-s", store]);
-  await run(["snapshot", store, file]);
-  const deletion = await runUntil(
-    ["delete", "Namespace", "shop", "-s", store],
-    ({ kind }) => kind === "ConfigMap",
-  );
-  const preview = await run(["restore", store, file, "--dry-run"]);
-  const early = await run(["restore", store, file, "--replace"]);
-  await deletion.resume();
-  const shown = () => run(["get", "configmaps", "-A", "-o", "name", "-s", store]);
-  expect((await shown()).output).toBe("No resources found.");
-  expect(early).toEqual({ status: 1, output: refusal });
-  expect(preview).toEqual({ status: 1, output: refusal });
+const mix = { routes: [{ kinds: ["ConfigMap"], store: "vol:shared" }], otherwise: "vol:rest" };
 
-  expect(await run(["restore", store, file, "--replace"])).toMatchObject({ status: 0 });
-  expect((await shown()).output).toBe("configmap/settings");
-});
+test.for(["store", "part"])(
+  "a shared %s that restores resource by resource refuses until the deletion has ended",
+  async (what) => {
+    const place = await workspace();
+    const store = what === "part" ? place.file(mix) : "vol:shared";
+    const file = join(await temporaryDirectory(), "saved");
+    const manifests = await fileWith("shop.yaml", namespace("name: shop") + settings);
+    await run(["apply", "-f", manifests, "-s", store]);
+    await run(["snapshot", store, file]);
+    const deletion = await runUntil(
+      ["delete", "Namespace", "shop", "-s", store],
+      ({ kind }) => kind === "ConfigMap",
+    );
+    const preview = await run(["restore", store, file, "--dry-run"]);
+    const early = await run(["restore", store, file, "--replace"]);
+    await deletion.resume();
+    const shown = () => run(["get", "configmaps", "-A", "-o", "name", "-s", store]);
+    expect((await shown()).output).toBe("No resources found.");
+    expect(early).toEqual({ status: 1, output: refusal });
+    expect(preview).toEqual({ status: 1, output: refusal });
+
+    expect(await run(["restore", store, file, "--replace"])).toMatchObject({ status: 0 });
+    expect((await shown()).output).toBe("configmap/settings");
+  },
+);
 
 test("a source that could not see the Namespace is refused, because its deletion would go on", async () => {
   await using source = await openStore(await storeWith(settings));

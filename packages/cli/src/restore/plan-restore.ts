@@ -13,7 +13,7 @@ import {
   type StoreBackend,
   writeJson,
 } from "@engenho/sdk";
-import { checkKept, isInScope, unseenReason } from "@engenho/sdk/internal";
+import { capabilitiesFor, checkKept, isInScope, unseenReason } from "@engenho/sdk/internal";
 import { definitionOf, referenceKind } from "../kinds/definitions.ts";
 import { defaultNamespace } from "../stores/open-options.ts";
 import { cancelDeletion, manifestOf } from "../kinds/cancel-deletion.ts";
@@ -100,20 +100,19 @@ function refuseDeletions(
   wanted: readonly SnapshotEntry[],
   unseen: readonly ResourceRef[],
 ): void {
-  const { capabilities } = store;
-  // A mix restores each part by itself, and pauses its servers meanwhile.
-  const isMix = store.diagnostics().parts !== undefined;
-  const isAtomic = capabilities.restore === "atomic" && unseen.length === 0;
-  const mayBeInFlight = capabilities.sharing === "shared" && !isAtomic && !isMix;
-  if (!mayBeInFlight && unseen.length === 0) return;
+  const mayBeInFlight = (ref: ResourceRef): boolean => {
+    const { sharing, restore } = capabilitiesFor(store, ref);
+    return sharing === "shared" && (restore !== "atomic" || unseen.length > 0);
+  };
   const unseenKeys = new Set(unseen.map(referenceKey));
-  const findContent = contentFinder(wanted.map(({ ref }) => ref));
+  const refs = wanted.map(({ ref }) => ref);
+  const findAny = contentFinder(refs);
+  const findInFlight = contentFinder(refs.filter(mayBeInFlight));
   for (const entry of current) {
     const { ref } = entry;
-    if (!mayBeInFlight && !unseenKeys.has(referenceKey(ref))) continue;
-    const content = findContent(entry);
+    const content = unseenKeys.has(referenceKey(ref)) ? findAny(entry) : findInFlight(entry);
     if (content === undefined || cancelDeletion(entry) === undefined) continue;
-    if (managedBy(capabilities, ref.kind) === "objects") continue;
+    if (managedBy(store.capabilities, ref.kind) === "objects") continue;
     const problem = `${formatReference(ref)} is being deleted, which could remove ${formatReference(content)} after the restore`;
     const fix = `finish that first with engenho delete ${ref.kind} ${shellWord(ref.name)}`;
     throw new BackendError("conflict", `${problem}: ${fix}`);
