@@ -65,7 +65,6 @@ move_hidden_files() {
   return "$status"
 }
 
-# A file that the device already has is kept, under a name such as NAME.~1~.
 move_to_device() {
   local entries=(find . -mindepth 1 -maxdepth 1)
   is_on_device "$2" || return 0
@@ -75,6 +74,19 @@ move_to_device() {
     echo "a running container still uses the hidden files of $2: stop its Pod with systemctl stop, and repeat this command"
     return 1
   fi
-  below_mount "$1" "${entries[@]}" -exec cp --archive --backup=numbered --target-directory="$1/" {} + &&
+  expect_no_shared_path "$1" "$2" || return 1
+  below_mount "$1" "${entries[@]}" -exec cp --archive --target-directory="$1/" {} + &&
     sync --file-system "$1/" && below_mount "$1" find . -mindepth 1 -delete
+}
+
+# Only the user knows which of two versions is right, and a mixture of two data directories is neither.
+expect_no_shared_path() {
+  local path
+  while IFS= read -r -d '' path; do
+    [[ -e $1/$path || -L $1/$path ]] || continue
+    echo "the device of $2 already has $path, so its hidden files were not moved: rename that file or its directory" \
+      "on the device, and repeat this command"
+    return 1
+  done < <(below_mount "$1" find . ! -type d -printf '%P\0')
+  wait "$!"
 }

@@ -111,7 +111,7 @@ describe.skipIf(problem !== undefined).each(runtimes)("with %s", (runtime) => {
     ["part", { subPath: "db" }, "cat /data/*"],
     ["all", {}, "cat /data/db/*"],
   ] as const)(
-    "files below a device's mount point are moved before a start: %s",
+    "files below a device's mount point are moved before a start, and replace none: %s",
     async ([claim, mount, script]) => {
       const directory = await createOnDevice(claim);
       await must(`mkdir ${directory}/db /srv/${claim}/db`);
@@ -123,6 +123,9 @@ describe.skipIf(problem !== undefined).each(runtimes)("with %s", (runtime) => {
         expect(message).toContain("move-hidden-files");
         command = message.slice(message.indexOf("bash "));
       });
+      expect(await must(`! ${command}`)).toContain("already has db/row");
+      expect(await must(`ls /srv/${claim}/db; cat /srv/${claim}/db/row`)).toBe("row\ndevice");
+      await must(`mv /srv/${claim}/db/row /srv/${claim}/db/row.old`);
       await must(command);
       await eventually(async () => expect((await host.status(claim)).phase).toBe("Succeeded"));
       expect(await host.logs(claim, { follow: true })).toBe("earlier\ndevice\n");
