@@ -67,6 +67,9 @@ function adviceFor(cause: unknown): string {
     return "channel binding does not work with the server's certificate; have it signed with RSA or ECDSA, or set channel_binding=disable";
   if ((cause as NodeJS.ErrnoException).code === "ERR_TLS_CERT_ALTNAME_INVALID")
     return "use a host that the certificate has as a subject alternative name";
+  // pg gives this error no code.
+  if ((cause as Error).message === "The server does not support SSL connections")
+    return "turn on ssl on the server, or to allow plain text, set sslmode=prefer in the address";
   if (cause instanceof StatementTimeout)
     return "check the server, the network, and whether commits wait for a synchronous standby";
   return "check the server and the address";
