@@ -15,7 +15,7 @@ const job = {
   status: { succeeded: 1, conditions: [{ type: "Complete", status: "True" }] },
 };
 
-test("only an object that comes back with its uid keeps its status", async () => {
+test("an object keeps its status only if it comes back with its uid, or has finished", async () => {
   const site = await siteWith({
     routes: [{ kinds: ["Job"], store: "./jobs" }],
     otherwise: "./rest",
@@ -36,15 +36,17 @@ test("only an object that comes back with its uid keeps its status", async () =>
     const { metadata, status } = JSON.parse(stdout) as typeof job;
     return [metadata.generation, status.succeeded];
   };
-  const [changed, withoutUid, withTakenUid] = [
-    { ...job, status: { succeeded: 7 } },
-    { ...job, metadata: { name: "new" } },
-    { ...job, metadata: { ...job.metadata, name: "pasted" } },
+  const running = { ...job, status: { succeeded: 7 } };
+  const [withoutUid, withTakenUid, finishedWithoutUid] = [
+    { ...running, metadata: { name: "new" } },
+    { ...running, metadata: { ...job.metadata, name: "pasted" } },
+    { ...job, metadata: { name: "done" } },
   ];
   expect(await applied(job)).toEqual([3, 1]);
-  expect(await applied(changed)).toEqual([3, 1]);
+  expect(await applied(running)).toEqual([3, 1]);
   expect(await applied(withoutUid)).toEqual([1, undefined]);
   expect(await applied(withTakenUid)).toEqual([1, undefined]);
+  expect(await applied(finishedWithoutUid)).toEqual([1, 1]);
 });
 
 test("leftovers of a custom kind are saved and deleted in a part without its definition", async () => {
