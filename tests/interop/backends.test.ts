@@ -1,4 +1,4 @@
-/** `conformance interop` on every pair of shipped backends, with their real systems. */
+/** `conformance interop` on the shipped backends and real systems. The soak has every pair. */
 
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -32,15 +32,24 @@ const local = ["in-memory", "filesystem"];
 const inDatabases = ["etcd-raft", "postgres"];
 const ofAnyKind = new Set([...local, ...inDatabases]);
 const ofConfigMaps = ["kube-apiserver", "supervised-systemd"];
-const groups = [local, inDatabases, ofConfigMaps, ["nomad-http", "systemd-dbus"]];
+const ofOwnKinds = ["nomad-http", "systemd-dbus"];
+const groups = [local, inDatabases, ofConfigMaps, ofOwnKinds];
 
 /**
  * Each two groups meet in one run, so every pair of backends is in at least one. A single run of
  * all backends would reach the limit for a hanging command on a busy machine.
  */
-const runs = groups.flatMap((group, index) =>
+const everyPair = groups.flatMap((group, index) =>
   groups.slice(index + 1).map((other) => [...group, ...other]),
 );
+
+/** Each backend exchanges snapshots with two that take any kind. */
+const everyBackend = [
+  [...local, ...ofOwnKinds],
+  [...inDatabases, ...ofConfigMaps],
+];
+
+const runs = process.env["SOAK"] === "true" ? everyPair : everyBackend;
 
 function shareKinds(from: string, to: string): boolean {
   if (from === to || ofAnyKind.has(from) || ofAnyKind.has(to)) return true;

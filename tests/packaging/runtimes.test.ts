@@ -59,6 +59,14 @@ const runtimes = [
 const sensitive = /^(?:DUR-00[13]|DUR-02[6-9]|CORE-017|CORE-120|CONC-018|WATCH-038|EXT-022)$/;
 const chosen = mutants.filter(({ breaks, leaks }) => isSoak || leaks || sensitive.test(breaks[0]));
 
+/** Outside the soak, the runtimes take the mutants in turn. The seed decides which one begins. */
+function mutantsFor(runtime: string): readonly string[] {
+  const seed = Number(process.env["SEED"]);
+  return chosen
+    .filter((_, index) => isSoak || runtimes[(index + seed) % runtimes.length]?.name === runtime)
+    .map(({ id }) => id);
+}
+
 let project: string;
 let judge: string;
 let environment: NodeJS.ProcessEnv;
@@ -248,7 +256,7 @@ describe.for(runtimes)("$name", ({ name, program, run, start, plugin, peer, diff
       },
     );
 
-    const killable = chosen.map(({ id }) => id).filter((id) => !differing.includes(id));
+    const killable = mutantsFor(name).filter((id) => !differing.includes(id));
     const correct = isSoak ? soundSubjects.map((subject) => subject.name) : [];
     test.concurrent.for([...killable, ...correct])("judges %s as on Node", async (id) => {
       // In order, because the suite may first say that it removed an earlier mutant's stores.

@@ -6,7 +6,14 @@ import { mkdtempDisposable } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Report } from "@engenho/conformance";
-import { conformanceBin, etcd, findServer, serverForTests, startEtcd } from "@engenho/testbed";
+import {
+  conformanceBin,
+  etcd,
+  findServer,
+  serverForTests,
+  startEtcd,
+  suiteShare,
+} from "@engenho/testbed";
 import { expect, onTestFinished, test } from "vitest";
 
 const server = await serverForTests(etcd);
@@ -39,7 +46,8 @@ test.skipIf(server === undefined)(
     const size = process.env["SOAK"] === "true" ? "--no-full" : "--quick";
     const subject = join(directory, "conformance.ts");
     const seed = `--seed=${process.env["SEED"]}`;
-    await expectToRun([subject, size, seed, "--timeout=120", "--report", directory], {
+    const share = suiteShare(...onBrokenConnections);
+    await expectToRun([subject, size, seed, ...share, "--timeout=120", "--report", directory], {
       TEST_ADDRESS: `${cluster.endpoints[0]?.replace("http", "etcd-log")}/shop`,
       XDG_CACHE_HOME: directory,
     });
