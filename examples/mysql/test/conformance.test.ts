@@ -8,7 +8,7 @@ import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pluginSubject, type Report, requirements, runSuite } from "@engenho/conformance";
-import { conformanceBin } from "@engenho/testbed";
+import { conformanceBin, suiteShare } from "@engenho/testbed";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { type Database, isSoak, onMysql, systems } from "./support.ts";
 
@@ -26,11 +26,13 @@ for (const { name, plugin, server, start } of isSoak ? systems : [onMysql]) {
     beforeAll(async () => void (server && (database = await start(server))));
     afterAll(() => database.close());
 
-    test("every requirement passes, including broken connections and a rollback", async () => {
+    test("the requirements pass, including broken connections and a rollback", async () => {
       const directory = await mkdtemp(join(tmpdir(), "mysql-example-"));
       onTestFinished(() => rm(directory, { recursive: true }));
       const size = isSoak && name === onMysql.name ? "--no-full" : "--quick";
+      const needHooks = ["CONC-014", "DUR-024", "EXT-015", "EXT-021"];
       const args = [conformanceBin, database.address, ...flags, size, "--report", directory];
+      args.push(...suiteShare(...needHooks));
       const env = { ...process.env, XDG_CACHE_HOME: directory };
       const failure = await new Promise((resolve) => {
         execFile(process.execPath, args, { env }, (error, out, err) => resolve(error && out + err));
@@ -39,7 +41,6 @@ for (const { name, plugin, server, start } of isSoak ? systems : [onMysql]) {
       const text = await readFile(join(directory, "conformance.json"), "utf8");
       const results = (JSON.parse(text) as Report).subjects.flatMap((one) => one.requirements);
       expect(results.filter(({ status }) => status !== "passed")).toEqual([]);
-      const needHooks = ["CONC-014", "DUR-024", "EXT-015", "EXT-021"];
       expect(results.map(({ id }) => id)).toEqual(expect.arrayContaining(needHooks));
     });
 

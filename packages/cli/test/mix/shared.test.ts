@@ -4,7 +4,7 @@ import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { readdir } from "node:fs/promises";
 import { plugin } from "@engenho/backend-raft";
-import { etcd, type EtcdCluster, serverForTests, startEtcd } from "@engenho/testbed";
+import { etcd, type EtcdCluster, serverForTests, startEtcd, suiteShare } from "@engenho/testbed";
 import { type Relay, startRelay } from "@engenho/conformance";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { openStore } from "../../src/index.ts";
@@ -227,6 +227,7 @@ describe.skipIf(server === undefined)("a mix on etcd", () => {
       "--no-full",
       "--timeout=120",
       "--workers=1",
+      ...suiteShare(),
     ];
     const { stdout } = await promisify(execFile)(process.execPath, args, {
       cwd: await temporaryDirectory(),

@@ -1,4 +1,4 @@
-/** Every mutant is killed, and every requirement is named by some mutant. */
+/** Mutants are killed, and every requirement is named by some mutant. */
 
 import { requirements } from "../../src/index.ts";
 import * as fc from "fast-check";
@@ -38,8 +38,17 @@ describe(`chosen by seed ${seed}`, () => {
   });
 });
 
+/** The seed chooses among the mutants that break a requirement. */
+const oneForEach = requirements.flatMap(({ id }) =>
+  mutants
+    .filter(({ breaks }) => breaks.includes(id))
+    .filter((_, index, all) => index === seed % all.length),
+);
+
+const judged = process.env["SOAK"] === "true" ? mutants : [...new Set(oneForEach)];
+
 // Concurrent, because most of the time goes into waiting for events that a mutant never delivers.
-test.concurrent.for(mutants)("a backend that $title is found ($id)", async (mutant) => {
+test.concurrent.for(judged)("a backend that $title is found ($id)", async (mutant) => {
   const { faults, kills } = await judgeMutant(mutant, requirements, { extent: "named" });
   expect(faults).toEqual([]);
   expect(kills.map(({ id }) => id)).toEqual(mutant.breaks);
