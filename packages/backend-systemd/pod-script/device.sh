@@ -84,8 +84,8 @@ expect_no_shared_path() {
   local path
   while IFS= read -r -d '' path; do
     [[ -e $1/$path || -L $1/$path ]] || continue
-    echo "the device of $2 already has $path, so its hidden files were not moved: rename that file or its directory" \
-      "on the device, and repeat this command"
+    echo "the device of $2 already has $path, so its hidden files were not moved: rename it on the device, with all" \
+      "files that belong to it, such as a database's whole directory, and repeat this command"
     return 1
   done < <(below_mount "$1" find . ! -type d -printf '%P\0')
   wait "$!"
