@@ -49,7 +49,8 @@ const runtimes = [
       // Its `writeSync` throws after a short write, which the report lists as a gap.
       "file-ignores-short-append",
       "file-ignores-short-copy",
-      // Its HTTP client repeats a request, which fails the requirement before this bug shows.
+      // Its HTTP client repeats a request, which fails the requirement before these bugs show.
+      "error-reply-drops-part",
       "error-reply-had-no-effect",
     ],
   },
