@@ -15,27 +15,30 @@ import { encode } from "./arbitrary-values.ts";
 
 const runs = process.env["SOAK"] === "true" ? 1_000 : 200;
 
-/** A parser's verdict on a source: the job's reference, a syntax error or a content error. */
-type Reading = ResourceRef | "syntax" | "content";
+/** A parser's verdict on a source: the job's reference, or the kind of its error. */
+type Reading = ResourceRef | "syntax" | "content" | "heredoc";
 
 function ours(source: string): Reading {
   try {
     return nomadHcl.reference(encode(source));
   } catch (error) {
     if (!BackendError.is(error, "invalid_manifest")) throw error;
-    return error.field === undefined ? "syntax" : "content";
+    if (error.field === undefined) return "syntax";
+    const line = source.split("\n")[Number(/line (\d+)/.exec(error.message)?.[1]) - 1];
+    return error.field !== "job" && /<<-?[\w-]+\r?$/.test(line ?? "") ? "heredoc" : "content";
   }
 }
 
 /** The oracle keeps `$${` in values as it is written, and expressions as templates. */
-async function theirs(source: string): Promise<Reading> {
+async function theirs(source: string): Promise<Reading | "unconvertible"> {
   const file = await parse("job.hcl", source).catch((error: unknown) => {
+    if (String(error).includes("parse config:")) return "syntax" as const;
     // Blocks of one type with different numbers of labels are valid syntax, but cannot be converted
     // to JSON.
-    if (!String(error).includes("parse config:")) throw error;
-    return undefined;
+    if (String(error).includes("convert block:")) return "unconvertible" as const;
+    throw error;
   });
-  if (file === undefined) return "syntax";
+  if (typeof file === "string") return file;
   const jobs: [label: string, bodies: unknown][] = Object.entries(file["job"] ?? {});
   const [[label, bodies] = ["", undefined]] = jobs;
   if (jobs.length !== 1 || label === "" || !Array.isArray(bodies) || bodies.length !== 1)
@@ -60,6 +63,18 @@ test("both parsers read the expected reference from generated jobs", async () =>
     }),
     { numRuns: runs },
   );
+});
+
+test("a heredoc as the namespace is refused, although the oracle reads it", async () => {
+  const source = 'job "web" {\n  namespace = <<-EOT\n  shop\n  EOT\n}\n';
+  expect(ours(source)).toBe("heredoc");
+  expect(await theirs(source)).toEqual({ kind: "Job", name: "web", namespace: "shop\n" });
+});
+
+test("blocks with and without labels are read, although the oracle cannot show them", async () => {
+  const source = 'job "web" {\n  x "a" {}\n  x {}\n}\n';
+  expect(ours(source)).toEqual({ kind: "Job", name: "web" });
+  expect(await theirs(source)).toBe("unconvertible");
 });
 
 const pieces = fc.constantFrom(
@@ -115,6 +130,9 @@ test("mutated jobs are read identically, or rejected by the oracle", async () =>
           source = (source.slice(0, at) + piece + source.slice(at + length)).toWellFormed();
         }
         const [mine, oracle] = [ours(source), await theirs(source)];
+        // We refuse a heredoc as the id or namespace, and the oracle shows it like a string.
+        if (mine === "heredoc") return;
+        if (oracle === "unconvertible" && mine !== "syntax") return;
         tally[oracle !== "syntax" ? "agreed" : mine === "syntax" ? "refused" : "lenient"]++;
         // We may accept what the oracle rejects, because we do not parse expressions.
         expect(oracle === "syntax" ? "syntax" : mine).toEqual(oracle);
